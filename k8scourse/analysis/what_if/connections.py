@@ -130,14 +130,6 @@ def _settings(cluster: BaseCluster, pod: Object) -> Iterator[tuple[str, str, boo
                 yield f"`{key}` of the {kind} {name}", text, is_address
 
 
-def unmatched_selectors(cluster: BaseCluster, revision: int) -> Iterator[str]:
-    """Yield a sentence for each selector that matches no Pod, in the policies that are newer than *revision*."""
-    policies = cluster.view.network.book.policies
-    written = [policy for policy in policies if int(policy.source["metadata"]["resourceVersion"]) > revision]
-    for warning in PolicyLinter(cluster).review_selectors(written):
-        yield f"In the {warning.policy}, {warning.text}."
-
-
 class _Party(NamedTuple):
     """A workload, DNS or the internet, with one endpoint on each side of the change."""
 
@@ -245,7 +237,7 @@ class PolicyComparison:
                     key = index, find_port(peer.pod or {}, port)
                     losers = self._losers.get(key, ())
                     if losers and peer.subject in affected and key not in self._reached:
-                        cause = "The policies would admit no running workload to its Pods."
+                        cause = "The policies would let no running workload connect."
                     elif INTERNET in losers and _is_exposed(service):
                         cause = "The policies would not admit its clients outside the cluster."
                     else:
@@ -254,6 +246,21 @@ class PolicyComparison:
                     closed.append(ConnectionChange(CLIENTS, subject_of(service), port["port"], False, cause=cause))
         closed = [change for change in dict.fromkeys(closed) if (change.server, change.port) not in reported]
         return closed, _doubts_about(doubtful, after)
+
+    def unmatched_selectors(self, revision: int) -> Iterator[str]:
+        """Yield a sentence for each selector that matches no Pod, in the policies that are newer than *revision*."""
+        policies = self._networks[1].book.policies
+        written = [policy for policy in policies if int(policy.source["metadata"]["resourceVersion"]) > revision]
+        # The linter indexes every Pod, which is slow in a large cluster.
+        suspects = [policy for policy in written if not self._matches_workloads(policy)]
+        for warning in PolicyLinter(self._cluster).review_selectors(suspects):
+            yield f"{warning.policy}: {warning.text}."
+
+    def _matches_workloads(self, policy: Policy) -> bool:
+        peers = [peer for rules in policy.rules.values() for rule in rules or () for peer in rule.peers]
+        selectors = [policy.subject, *(peer for peer in peers if not isinstance(peer, Block))]
+        ends = [peer.ends[1] for peer in self._peers if peer.pod and not peer.ends[1].host_network]
+        return all(any(map(selector.match, ends)) for selector in selectors)
 
     def changes(self) -> Iterator[ConnectionChange]:
         """Yield each connection that closes or opens."""

@@ -11,7 +11,7 @@ from typing import TYPE_CHECKING
 
 from k8scourse.analysis.reasons.links import follow
 from k8scourse.analysis.reasons.words import capitalized, enumeration
-from k8scourse.analysis.what_if.connections import PolicyComparison, broken_dependencies, unmatched_selectors
+from k8scourse.analysis.what_if.connections import PolicyComparison, broken_dependencies
 from k8scourse.analysis.what_if.data_loss import lost_data
 from k8scourse.analysis.what_if.entrances import closed_entrances
 from k8scourse.analysis.what_if.harms import WorkloadComparison
@@ -228,7 +228,7 @@ class Trial:
             if looks_ahead:
                 services, doubts = comparison.closed_services(after, reported=named | closed.keys())
                 changes += services
-                doubts = [*unmatched_selectors(self.fork, self._cluster.revision), *doubts]
+                doubts = [*comparison.unmatched_selectors(self._cluster.revision), *doubts]
         return sorted(changes, key=lambda change: (change.is_open, not change.is_needed)), doubts
 
     def _closed_entrances(

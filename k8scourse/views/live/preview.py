@@ -12,7 +12,7 @@ from k8scourse.analysis.manifests.dry_run import MAX_STEPS
 from k8scourse.analysis.reasons.words import enumeration
 from k8scourse.analysis.system_objects import is_system
 from k8scourse.analysis.what_if import report
-from k8scourse.analysis.what_if.impact import CLIENTS, Impact
+from k8scourse.analysis.what_if.impact import CLIENTS, INTERNET, OTHERS, Impact
 from k8scourse.cluster.origins import Reference
 from k8scourse.kube.kubelet.observations import OUTCOME_UNKNOWN
 from k8scourse.kube.machinery.objects import Object
@@ -158,6 +158,7 @@ def _connection_changes(preview: Preview) -> Iterator[str]:
     ends = {end for change in changes for end in (change.client, change.server)}
     counts = Counter(name for _, _, name in ends)
     names = {end: end[2] if counts[end[2]] == 1 else report.name_of(end) for end in ends}
+    names[OTHERS] = INTERNET[2]  # The picture has one box for both.
     lead = "In the copy, that" if preview.impact.unknown else "That"
     for verb, is_open in (("block", False), ("allow", True)):
         pairs = [f"**{names[one.client]} → {names[one.server]}**" for one in changes if one.is_open == is_open]
