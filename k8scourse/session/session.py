@@ -307,9 +307,10 @@ class Session:
         return ""
 
     def _renew_limit(self) -> None:
-        if self.cluster.view.steps - self.first_step > MAX_SESSION_STEPS:
-            raise ActionError(f"the actions take more than {MAX_SESSION_STEPS} simulation steps")
-        self.cluster.limit_steps(self.max_action_steps)
+        factor = self.cluster.view.work_factor
+        if self.cluster.view.steps - self.first_step > MAX_SESSION_STEPS * factor:
+            raise ActionError(f"the actions take more than {MAX_SESSION_STEPS * factor} simulation steps")
+        self.cluster.limit_steps(self.max_action_steps * factor)
 
     def _poll(self, seconds: int) -> str:
         output = ""

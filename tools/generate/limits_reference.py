@@ -53,7 +53,8 @@ _ROWS = (
     ("A file in the editor", "{session.files.MAX_TEXT_SIZE:bytes}", "The file is available only in the terminal"),
     (
         "One command in a task or the Sandbox",
-        "{session.session.MAX_ACTION_STEPS} simulation steps",
+        "{session.session.MAX_ACTION_STEPS} simulation steps. A copy gets as many again for every "
+        "{cluster.control_plane.PODS_PER_WORK_FACTOR} Pods",
         "The command is undone",
     ),
     (
@@ -65,7 +66,7 @@ _ROWS = (
     (
         "All work on a task or in the Sandbox",
         "{session.actions.MAX_ACTIONS} actions, {session.actions.MAX_LOG_LENGTH} characters, and "
-        "{session.session.MAX_SESSION_STEPS} simulation steps",
+        "{session.session.MAX_SESSION_STEPS} simulation steps, which also grow with a copy",
         "Further commands are refused, and your work is kept",
     ),
     (

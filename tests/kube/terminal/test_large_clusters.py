@@ -4,11 +4,13 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse import Cluster
+from k8scourse import Cluster, StepLimitError
 from k8scourse.cluster import control_plane
 from k8scourse.host.workspace import MemoryWorkspace
 from k8scourse.kube.kubectl import waiting
 from k8scourse.kube.shell import limits
+from k8scourse.session.actions import Action
+from k8scourse.session.session import Session
 
 pytestmark = pytest.mark.slow
 
@@ -77,3 +79,15 @@ def test_a_wait_may_take_more_steps_on_a_large_copy(export: Path, monkeypatch, p
     cluster.kubectl("""patch deployment web -p '{"spec": {"minReadySeconds": 5}}'""", check=True)
     printed = cluster.terminal().feed("kubectl rollout restart deployment web; kubectl rollout status deployment web")
     assert ("successfully rolled out" in printed) == finishes
+
+
+def test_a_command_may_take_more_steps_on_a_large_copy(export: Path, monkeypatch: pytest.MonkeyPatch) -> None:
+    def restart() -> str:
+        session = Session(Cluster.from_export(export))
+        session.max_action_steps = 50
+        return session.apply(Action.from_json(["line", "kubectl rollout restart deployment web"]))
+
+    with pytest.raises(StepLimitError):
+        restart()
+    monkeypatch.setattr(control_plane, "PODS_PER_WORK_FACTOR", 1)
+    assert "restarted" in restart()
