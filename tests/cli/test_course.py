@@ -322,7 +322,7 @@ def test_the_demo_has_mostly_final_grades_and_two_reasons_for_a_pending_one() ->
     assert [row[OWN] for row in rows[:8]] == ["10", "6", "8", "10", "10", "10", "10", ""]
     withheld, *pending = Path("demo/grades/homework/attention.txt").read_text().splitlines()
     assert "can still hand in" in withheld and withheld.endswith(": ivo")
-    assert [line.split(": ")[1] for line in pending] == ["pending", "pending"]
+    assert [line.startswith("ATTENTION: pending") for line in pending] == [True, True]
 
 
 def test_an_exercise_can_be_copied_after_it_is_named() -> None:
