@@ -19,7 +19,9 @@ The task accepts more or less access than the solution grants, and the draft sta
   network-policies/block-metadata-service: [right 2, right 3]
   network-policies/quarantine-a-pod: [right 1, right 2]
   rbac/night-shift-permissions: [right 1, right 2]
+  rbac/replace-cluster-admin: [right 1]
   rbac/restrict-to-one-secret: [right 1]
+  rbac/revoke-secret-access: [right 1, right 2]
   rbac/wrong-namespace: [right 1]
 
 Another design serves the purpose, which only the task's text gives:
@@ -29,6 +31,7 @@ Another design serves the purpose, which only the task's text gives:
   event-driven-scaling/express-prints: [right 1]
   event-driven-scaling/limit-scaling-up: [right 1]
   garbage-collection/blocked-by-reports: [right 1]
+  storage/choose-from-the-catalog: [right 1]
   storage/protect-the-disk: [right 1]
   storage/stuck-update: [right 1]
   taints/drain-while-open: [right 2]

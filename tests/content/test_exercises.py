@@ -138,6 +138,17 @@ def test_each_of_the_ten_chapters_has_four_to_six_exercises() -> None:
     assert {title: count for title, count in counts.items() if not 4 <= count <= 6} == {}
 
 
+def test_each_of_the_ten_topics_has_two_exercises_of_15_to_30_minutes_on_the_core_path() -> None:
+    outline = course_outline()
+    for chapter in outline.chapters[:10]:
+        homework = []
+        for name in chapter.exercise_ids:
+            lesson = outline.lesson_before(name)
+            if lesson and lesson.core and 15 <= find_task(name).minutes <= 30:
+                homework.append(name)
+        assert len(homework) >= 2, f"{chapter.title} has only {homework}. Offer an exercise in one of its core lessons."
+
+
 _DIGEST = """
 import hashlib, json, sys
 from k8scourse.checking.checker import check_answer

@@ -11,8 +11,16 @@ task: |
   The shop's cluster has three etcd members, and the machine of one has burned out. Visitors have noticed nothing, but the next failure would
   leave you unable to repair anything. A new machine is ready.
 
-  etcdctl is already configured with the certificates. After you have added a member, `etcd start 4` starts it. This command exists
-  only in the simulator, and stands for starting etcd on the new machine.
+  etcdctl is already configured with the certificates. These commands inspect and change the membership:
+
+  | Command | Effect |
+  |---|---|
+  | `etcdctl endpoint health --cluster` | Shows which members respond |
+  | `etcdctl member add NAME --peer-urls=URL` | Adds a member, which the others reach at that URL. It counts toward the quorum at once |
+  | `etcdctl member remove ID` | Removes a member. The table in the terminal has the IDs |
+
+  After you have added a member, `etcd start 4` starts it. This command exists only in the simulator, and stands for starting etcd on the
+  new machine.
 stage: front-page
 panels: [Control plane, Raft, Cluster]
 opening: [etcdctl member list -w table]

@@ -8,6 +8,13 @@ variables:
 task: |
   Last week, a firewall rule kept KEDA from reading the queue for a whole morning. The shop itself was fine and took orders, but `worker`
   happened to be at zero, and stayed there. Prepare for the next time. A worker needs three seconds for a print, and every worker costs money.
+
+  The `spec` of a ScaledObject can have a `fallback` for this case, with two fields:
+
+  | Field | Meaning |
+  |---|---|
+  | `failureThreshold` | How many attempts to read the queue may fail in a row before the fallback begins |
+  | `replicas` | How many Pods run from then on, until KEDA can read the queue again |
 stage: prints
 addons: [keda]
 cluster: {nodes: 1}
