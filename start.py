@@ -212,8 +212,9 @@ def npm_settings(venv: Path) -> dict[str, str]:
     names = {"cert": "NODE_EXTRA_CA_CERTS", "proxy": "HTTPS_PROXY"}
     command = [python_of(venv), "-X", "utf8", "-m", "pip", "config", "list"]
     listing = subprocess.run(command, env=environment(), capture_output=True, encoding="utf-8", check=False).stdout
-    settings = reversed(re.findall(r"^\S+\.(cert|proxy)=(.+)", listing, re.M))  # Variables come first, and win.
-    return {names[key]: ast.literal_eval(value) for key, value in settings if names[key] not in os.environ}
+    settings = re.findall(r"^(\S+)\.(cert|proxy)=(.+)", listing, re.M)
+    settings.sort(key=lambda setting: setting[0] == ":env:")  # A later file wins, and a variable wins over all files.
+    return {names[key]: ast.literal_eval(value) for _, key, value in settings if names[key] not in os.environ}
 
 
 def install_course(venv: Path, installer: list[str | Path], *, keep_build_tools: bool) -> None:
