@@ -75,6 +75,8 @@ def diagnose(case: Case) -> Steps[Diagnosis]:
     except Exception as error:  # noqa: BLE001 (An answer can contain anything, and its score must not depend on this.)
         warnings.warn(f"{case.answer.task.id}: the diagnosis failed: {error!r}", RuntimeWarning, stacklevel=1)
         return Diagnosis(observed=UNKNOWN)
+    if diagnosis.observed == UNKNOWN and diagnosis.lesson:
+        diagnosis = replace(diagnosis, is_cause_enough=True)  # The goal's empty box already says that it is not met.
     return replace(diagnosis, remedy=(step,)) if step else diagnosis
 
 
