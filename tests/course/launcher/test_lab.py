@@ -95,6 +95,8 @@ def output_of_terminal(printed: str, command: str) -> str:
             kind, text = json.loads(await terminal.read_message())
             shown += text if kind == "stdout" else ""
         terminal.close()
+        while await terminal.read_message() is not None:
+            pass  # The socket is closed only after the server has answered.
         return shown
 
     return asyncio.run(converse())
