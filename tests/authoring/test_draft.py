@@ -159,8 +159,8 @@ def test_a_wrong_setting_is_not_explained_with_the_problem_of_another_object() -
     answer = f"{SCRIPT.splitlines()[1]}\nkubectl expose deployment web --name=other --port=8080 --target-port=81"
     _, limit, _ = check_answer(handout, handout.variant("1"), {"": answer}, diagnoses=True).goals
     assert limit.diagnosis
-    assert "memory limit" in limit.diagnosis.cause
-    assert "81" not in limit.diagnosis.cause
+    assert "memory limit" in limit.diagnosis.observed
+    assert "81" not in limit.diagnosis.observed + limit.diagnosis.cause
 
 
 def test_drafted_goals_require_the_settings_but_not_the_notation() -> None:

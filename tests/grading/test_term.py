@@ -131,19 +131,19 @@ def test_an_answer_is_checked_again_only_after_a_change_to_the_solutions_or_the_
     check_answer = request_handlers.check_answer
 
     def count(*arguments, **options):
-        checked.append(arguments)
+        checked.append("explained" if options["explains"] else "scored")
         return check_answer(*arguments, **options)
 
     monkeypatch.setattr(request_handlers, "check_answer", count)
     extra = "kubectl create service nodeport extra --tcp=80"
     term.submit({"ada/scale-out.sh": f"{solution('ada')}\n{extra}\n".encode()})
     assert term.grade()["ada"] == term.grade()["ada"] != "10"
-    assert len(checked) == 1
+    assert checked == ["scored", "explained"]
     edit("alternatives:\n", f"alternatives:\n  - {{description: Allowed., append: {extra}}}\n")
     assert term.grade()["ada"] == "10"
     monkeypatch.setattr("k8scourse.tasks.model.build_id", lambda: "another")
     assert term.grade()["ada"] == "10"
-    assert len(checked) == 3
+    assert checked == ["scored", "explained", "scored", "scored"]
 
 
 def test_an_empty_written_answer_is_listed_and_one_under_another_name_is_pending(term: Course) -> None:

@@ -321,15 +321,20 @@ EVALUATE = Grader.evaluate
 DEADLINE = GradingPolicy.deadline
 
 
-def with_another_task(grader, task, variant, answers, call):
+def with_another_task(grader, task, variant, answers, call, **options):
     other = grader.exercises[0] if task.id == EXERCISE else task
-    return EVALUATE(grader, other, other.variant(variant.seed), answers, call)
+    reply = EVALUATE(grader, other, other.variant(variant.seed), answers, call, **options)
+    return {**reply, "result": {**reply["result"], "version": task.version}}
 
 
-def with_another_variant(grader, task, variant, answers, call):
+def with_another_variant(grader, task, variant, answers, call, **options):
     others = (variant_for(task, name, grader.secret) for name in "abcdefgh")
     other = next((one for one in others if one.values.get("replicas") != variant.values.get("replicas")), variant)
-    return EVALUATE(grader, task, other, answers, call)
+    return EVALUATE(grader, task, other, answers, call, **options)
+
+
+def with_another_answer(grader, task, variant, _, call, **options):
+    return EVALUATE(grader, task, variant, {"": "kubectl get pods"}, call, **options)
 
 
 def with_earlier_deadline(*arguments):
@@ -349,10 +354,7 @@ SCORING_FAULTS = {
     "two scores are swapped": ("grading.gradebook.book.compute_final_grades", with_swapped_scores),
     "the deadline is shifted": ("grading.classroom.policy.GradingPolicy.deadline", with_earlier_deadline),
     "the grade log is stale": ("grading.execution.grade_log.GradeLog.has", lambda *_: True),
-    "the cache is stale": (
-        "grading.execution.grader.Grader.evaluate",
-        lambda grader, task, variant, _, call: EVALUATE(grader, task, variant, {"": "kubectl get pods"}, call),
-    ),
+    "the cache is stale": ("grading.execution.grader.Grader.evaluate", with_another_answer),
     "a classmate's variant is used": ("grading.execution.grader.Grader.evaluate", with_another_variant),
     "a log is overlooked": ("grading.execution.reader.saved_attempt", lambda _: None),
 }
