@@ -243,6 +243,11 @@ class ClusterControl(Protocol):
     """Changes a cluster at a lower level than the methods of `Cluster`. It also serves as kubectl's clock."""
 
     @property
+    def work_factor(self) -> int:
+        """The multiple of the usual limits on steps that the cluster's size calls for."""
+        ...
+
+    @property
     def now(self) -> int:
         """The virtual time since the Unix epoch."""
         ...
