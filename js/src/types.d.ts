@@ -164,7 +164,7 @@ export interface Remembered {
     hasLeft: boolean;
     hasRight: boolean;
   };
-  visit: { path: string; time: number };
+  "lesson command": { path: string; time: number };
   [place: `place ${string}`]: { id: string; top: number };
   [task: `${"task" | "started"} ${string}`]: string;
 }

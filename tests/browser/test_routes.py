@@ -6,6 +6,9 @@ import re
 
 from playwright.sync_api import Page, expect
 
+from k8scourse.content.current_outline import course_outline
+from k8scourse.content.loader import find_task
+from k8scourse.course import Attempt
 from k8scourse.course.working_folder.progress import Progress
 from tests.support.browser.learner import Learner
 from tools.browser.lab import TOKEN, Lab, axe_findings
@@ -44,3 +47,29 @@ def test_the_evening_ends_beside_the_learners_shop_and_leads_on_to_the_day(page:
     learner.notebook.get_by_role("button", name="Go on: One day").click()
     learner.expect_notebook("Namespaces and contexts")
     expect(learner.bar).to_contain_text("One day: 2 of")
+
+
+def test_continue_returns_to_the_last_work_although_earlier_tasks_are_unsolved(page: Page, course_lab: Lab) -> None:
+    lesson = next(lesson for lesson in course_outline().chapters[0].lessons[2:] if len(lesson.tasks) > 1)
+    title = find_task(lesson.tasks[-1]).title
+    Attempt.open(lesson.tasks[0], course_lab.work).run("kubectl get pods")
+    learner = Learner(page, course_lab, "Kubernetes without a cluster")
+    learner.expect_terminal("$")
+    learner.bar.get_by_role("button", name=f"Continue: {lesson.title}").click()
+    learner.expect_terminal("kubectl get pods")
+    learner.show_panel().get_by_role("button", name=title).click()
+    expect(learner.dock.locator(".xterm-rows")).not_to_contain_text("kubectl get pods")
+    learner.expect_cluster("Task")
+    learner.expect_terminal("$")
+    learner.type("kubectl create configmap my-last-work")
+    learner.expect_terminal("configmap/my-last-work created")
+
+    learner.show_panel().get_by_role("button", name="Start here").click()
+    learner.expect_notebook("Kubernetes without a cluster")
+    page.evaluate("localStorage.clear()")
+    page.reload()
+    learner.expect_terminal("$")  # The start page has opened its own task.
+    learner.bar.get_by_role("button", name=f"Continue: {lesson.title}").click()
+    learner.expect_terminal("configmap/my-last-work created")
+    expect(learner.notebook.locator(".k8s-task-cell", has_text=title)).to_be_in_viewport()
+    expect(learner.dock.get_by_label("Terminal input")).to_be_focused()

@@ -444,7 +444,9 @@ def test_the_claim_of_a_volume_is_visible_with_and_without_the_editor(page: Page
 def test_continue_leads_through_the_incident_to_the_next_chapter(page: Page, course_lab: Lab, tmp_path: Path) -> None:
     first, second, third = course_outline().chapters[:3]
     [incident] = [name for lesson in second.pages for name in lesson.incidents]
-    earlier = {name: {"solved": True} for name in (*first.practice_ids, *second.practice_ids) if name != incident}
+    done = [name for name in (*first.practice_ids, *second.practice_ids) if name != incident]
+    earlier: dict[str, dict[str, object]] = {name: {"solved": True} for name in done}
+    earlier[second.pages[1].tasks[0]] |= {"worked": "2026-03-01T10:00:00+00:00"}
     for folder in (course_lab.work, tmp_path):
         Progress(folder).merge(earlier)
     twin = Attempt.open(incident, tmp_path)  # Equal progress gives the same fault.

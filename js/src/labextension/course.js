@@ -6,10 +6,10 @@ import { WrittenAnswers } from "./assignments/written-answers.js";
 import { isStaticSite } from "./hosting/static-site.js";
 import { Glossary } from "./lesson/glossary.js";
 import { recall, remember } from "./memory.js";
-import { impliedRoute, upgradeOutline } from "./upgrades.js";
+import { impliedRoute, upgradeOutline, workedAt } from "./upgrades.js";
 
 /** @import {Contents} from "@jupyterlab/services" */
-/** @import {Chapter, Outline, Route, Step} from "./files.js" */
+/** @import {Chapter, Outline, Route, Step, TaskEntry} from "./files.js" */
 
 /** @typedef {{solved: number, total: number}} Score */
 
@@ -18,6 +18,7 @@ const SEARCH_INDEX = "course-search.json";
 const PROGRESS = "my-work/progress.json";
 const PREFERENCES = "preferences.json";
 const ASSIGNMENTS = "assignments";
+const LESSON_COMMAND = "lesson command";
 /** @type {{type: "file", format: "text"}} */
 const TEXT_FILE = { type: "file", format: "text" };
 const QUESTION_PATHS = /** @type {const} */ (["lesson", "answer_file", "later_answer_file"]);
@@ -27,7 +28,7 @@ export class Course {
   changed = new Signal(this);
   /** Emitted when any file may have changed, as after a restore. */
   reloaded = new Signal(this);
-  /** @type {Record<string, {best?: number, points?: number, solved?: boolean, helped?: boolean, answered?: boolean, opened?: string, due?: string}>} */
+  /** @type {Record<string, {best?: number, points?: number, solved?: boolean, helped?: boolean, answered?: boolean, worked?: string, due?: string}>} */
   progress = {};
   /** The content of course.json. @type {Outline | null} */
   outline = null;
@@ -391,41 +392,81 @@ export class Course {
   }
 
   /**
-   * Records that the learner is at `path`, unless that is the start page or an experiment, where they only look.
-   * @param {string | undefined} path
+   * Records that the learner has run a command on the cluster of the lesson at `path`. Tasks record their own work.
+   * @param {string} path
    */
-  visit(path) {
+  noteCommand(path) {
     const step = this.stepAt(path);
-    if (step && !step.experiment && path !== this.outline?.start?.path)
-      remember("visit", { path: step.path, time: Date.now() });
+    if (step && !step.experiment) remember(LESSON_COMMAND, { path, time: Date.now() });
+  }
+
+  /** When the learner last worked on a task, in milliseconds, or 0. @param {TaskEntry} task */
+  #workTime = (task) => Date.parse(workedAt(this.progress[task.id]) ?? "") || 0;
+
+  /**
+   * Returns the page on which the learner last ran a command or made an edit, if there is one.
+   * The start page does not count, because every visit begins there.
+   * @param {Step[]} pages
+   */
+  #lastWorkAmong(pages) {
+    const command = recall(LESSON_COMMAND);
+    let latest;
+    let latestTime = 0;
+    for (const page of pages.filter((other) => other !== this.outline?.start)) {
+      const time = Math.max(page.path === command?.path ? command.time : 0, ...page.tasks.map(this.#workTime));
+      if (time <= latestTime) continue;
+      latest = page;
+      latestTime = time;
+    }
+    return latest;
   }
 
   /**
-   * Returns the route's first unfinished step from the learner's latest one on, or undefined if all are done.
+   * Returns the first unsolved task of a step, from the one that the learner last worked on.
+   * @param {Step} step
+   */
+  #taskAhead({ tasks }) {
+    const times = tasks.map(this.#workTime);
+    return tasks.slice(times.indexOf(Math.max(...times))).find((task) => !this.isSolved(task));
+  }
+
+  /**
+   * Returns the step to which Continue leads: that of the learner's last work or, if nothing is left to do there, the
+   * next unfinished one of the route. It is undefined if all are done.
    * @param {string | undefined} currentPath
    */
   nextStep(currentPath) {
-    const visit = recall("visit");
-    /** @param {Step} step */
-    const lastUse = (step) =>
-      Math.max(
-        step.path === visit?.path ? visit.time : 0,
-        ...step.tasks.map((task) => Date.parse(this.progress[task.id]?.opened ?? "") || 0),
-      );
-    /** @param {Step[]} steps */
-    const latestOf = (steps) => steps.reduce((latest, step) => (lastUse(step) > lastUse(latest) ? step : latest));
-    if (this.steps.length === 0) return undefined;
-    const latest = latestOf(this.steps);
+    const handouts = this.assignments.flatMap(({ items }) => items.filter(({ kind }) => kind === "exercise"));
+    const last = this.#lastWorkAmong([...this.steps, ...(this.outline?.reference ?? []), ...handouts]);
+    if (last && this.#taskAhead(last) && !this.#isHandoutDone(last)) return last;
+    const latest = this.#lastWorkAmong(this.steps) ?? this.steps[0];
     if (this.isEnding(latest) && !this.stepsOn().includes(latest)) return this.firstUnfinished();
     const steps = this.stepsOn(this.routeFrom(latest));
     /** @param {Step} step */
     const isUnread = (step) => step.path !== currentPath && !this.isOverview(step);
     /** @param {Step} step */
-    const isOpen = (step) => (step.tasks.length ? !this.isDone(step) : isUnread(step));
-    return (
-      steps.slice(steps.indexOf(latestOf(steps))).find(isOpen) ??
-      steps.find((step) => step.tasks.length && isOpen(step))
-    );
+    const isOpen = (step) => (step.tasks.length ? this.#taskAhead(step) : isUnread(step));
+    const ahead = steps.includes(latest) ? steps : this.steps;
+    const next = ahead.slice(ahead.indexOf(latest)).find((step) => steps.includes(step) && isOpen(step));
+    return next ?? steps.find((step) => step.tasks.length > 0 && !this.isDone(step));
+  }
+
+  /** A handout with hidden goals can be done without being solved. @param {Step} step */
+  #isHandoutDone(step) {
+    const assignment = this.assignmentAt(step.path);
+    const item = assignment?.items.find(({ path }) => path === step.path);
+    return item !== undefined && assignment?.stateOf(item) === "done";
+  }
+
+  /**
+   * Returns the task at which Continue opens a step, or undefined if the learner is to begin at its top.
+   * @param {Step} step
+   * @param {string | undefined} currentPath
+   */
+  nextTask(step, currentPath) {
+    const hasBegun = step.tasks.some((task) => this.#workTime(task) > 0 || this.isSolved(task));
+    if (!hasBegun && step.path !== currentPath) return undefined;
+    return this.#taskAhead(step) ?? step.tasks.find((task) => !this.isSolved(task));
   }
 
   /** Returns where a learner goes on who comes from a shorter route: a lesson that only theirs has, if one is open. */

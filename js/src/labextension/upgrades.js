@@ -20,3 +20,11 @@ export function impliedRoute(progress) {
   const keys = Object.keys(progress ?? {});
   return keys.length > 0 && !keys.includes("format") ? "core" : undefined;
 }
+
+/**
+ * Returns when the learner last worked on a task. Releases up to 0.8.0 recorded only when it was opened.
+ * @param {{worked?: string, opened?: string} | undefined} entry Its entry in `progress.json`.
+ */
+export function workedAt(entry) {
+  return entry?.worked ?? entry?.opened;
+}

@@ -103,7 +103,7 @@ describe("the course", () => {
       after.map((step) => step?.title),
       ["03-labels", "finale", "goodbye", undefined, "02-expose"],
     );
-    course.visit(pathOf("02-expose"));
+    course.noteCommand(pathOf("02-expose"));
     assert.equal(course.nextStep(undefined).title, "02-expose");
     assert.deepEqual(course.progressAt(course.stepAt(pathOf("02-expose"))), { title: "Network", solved: 0, total: 1 });
   });
@@ -111,7 +111,7 @@ describe("the course", () => {
   test("a longer route passes over what a shorter one has finished", async () => {
     const progress = solved("start/play", "pods/label", "pods/finale");
     const { course } = await loadCourse({ files: WITH_EVENING, progress });
-    course.visit(pathOf("goodbye"));
+    course.noteCommand(pathOf("goodbye"));
     assert.equal(course.nextStep(pathOf("goodbye")), undefined);
     course.route = course.routes[1];
     assert.equal(course.nextStep(pathOf("goodbye")).title, "01-run");
@@ -187,14 +187,30 @@ describe("the course", () => {
     assert.deepEqual(titles(course.steps.filter((step) => course.isOverview(step))), ["pods"]);
   });
 
-  const earlier = { opened: "2026-03-01T10:00:00Z" };
-  const later = { opened: "2026-03-02T10:00:00Z" };
-  for (const [rule, progress, visits, expected] of [
+  const earlier = { worked: "2026-03-01T10:00:00Z" };
+  const later = { worked: "2026-03-02T10:00:00Z" };
+  for (const [rule, progress, commands, expected] of [
     ["begins at the start page", {}, [], "start"],
     ["passes over an overview", solved("start/play"), [], "01-run"],
-    ["follows the task that was opened last", { "pods/delete": later, "net/expose": earlier }, [], "01-run"],
-    ["prefers a later visit", { "pods/delete": later }, ["03-labels"], "03-labels"],
-    ["ignores visits that are only a look", {}, ["03-labels", "start", "pods", "glossary"], "03-labels"],
+    ["follows the task that was worked on last", { "pods/delete": later, "net/expose": earlier }, [], "01-run"],
+    ["prefers a later command in a lesson", { "pods/delete": later }, ["03-labels"], "03-labels"],
+    ["ignores experiments and the glossary", {}, ["03-labels", "pods", "glossary"], "03-labels"],
+    ["ignores a task that was only opened", { "pods/delete": earlier, "net/expose": { best: 0 } }, [], "01-run"],
+    ["ignores the start page's task", { "start/play": later, "net/expose": earlier }, [], "02-expose"],
+    ["opens an exercise beyond the route", { "pods/drill": later, "pods/create": earlier }, [], "drill"],
+    ["goes on after a solved exercise", { "pods/drill": { ...later, solved: true } }, [], "01-theory"],
+    [
+      "goes on past a skipped task",
+      { "pods/create": earlier, "pods/delete": { ...later, solved: true } },
+      [],
+      "03-labels",
+    ],
+    [
+      "follows what release 0.8.0 opened",
+      { "start/play": { opened: later.worked }, "net/expose": { opened: earlier.worked } },
+      [],
+      "02-expose",
+    ],
     ["includes a lesson without tasks", solved("pods/label"), ["03-labels"], "01-theory"],
     ["leaves an open lesson without tasks", {}, ["01-theory"], "02-expose"],
     ["returns from the end to a skipped task", solved("start/play", "net/expose"), ["02-expose"], "01-run"],
@@ -202,10 +218,22 @@ describe("the course", () => {
   ]) {
     test(`Continue ${rule}`, async () => {
       const { course } = await loadCourse({ progress });
-      for (const title of visits) course.visit(pathOf(title));
-      assert.equal(course.nextStep(pathOf(visits.at(-1)))?.title, expected);
+      for (const title of commands) course.noteCommand(pathOf(title));
+      assert.equal(course.nextStep(pathOf(commands.at(-1)))?.title, expected);
     });
   }
+
+  test("Continue opens the task that was worked on last, and not an earlier unsolved one", async () => {
+    const { course } = await loadCourse({ progress: { "pods/create": earlier, "pods/delete": later } });
+    assert.equal(course.nextTask(course.nextStep(undefined), undefined).id, "pods/delete");
+  });
+
+  test("Continue opens a handout until it is done", async () => {
+    const { course, setProgress } = await loadCourse({ files: HOMEWORK, progress: { "pods/drill v7": later } });
+    assert.equal(course.nextStep(undefined).path, HANDOUT);
+    await setProgress({ "pods/drill v7": { ...later, solved: true }, "pods/label": earlier });
+    assert.equal(course.nextStep(undefined).title, "03-labels");
+  });
 
   test("a renumbered lesson is found by its name and folder", async () => {
     const { course } = await loadCourse();
@@ -400,7 +428,7 @@ describe("the Course menu", () => {
     ["glossary", ["chapter 2", "reference"]],
   ]) {
     test(`on the page ${title}, it expands ${sections.join(" and ")}`, async () => {
-      await openMenu(pathOf(title), { progress: { "net/expose": { opened: "2026-03-01" } } });
+      await openMenu(pathOf(title), { progress: { "net/expose": { worked: "2026-03-01" } } });
       assert.deepEqual(expanded(), sections);
     });
   }

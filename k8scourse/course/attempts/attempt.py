@@ -86,6 +86,7 @@ class Attempt(EventSourcedSession):
     Attributes:
         draw: The shop and the faults that were chosen for an incident, or None in any other task.
         result: The result of the latest check, which may be out of date; see `is_result_current`.
+        visits: How often the learner has turned to this task from other work since it was opened.
         terminal_check: Computes the result for `course check`. A workbench returns None if it is still at work.
 
     Raises:
@@ -121,6 +122,7 @@ class Attempt(EventSourcedSession):
         self.variant = variant
         self.instance = task.instance(variant)
         self.result: TaskResult | None = None
+        self.visits = 0
         self.terminal_check: Callable[[], TaskResult | None] = partial(self.check, diagnoses=True)
         self._result_signature: object = None
         self._checks = EarlierChecks()
@@ -138,7 +140,7 @@ class Attempt(EventSourcedSession):
             self.remember("options", {question: list(map(list, own)) for question, own in options.items()})
         self.notices.extend([*merge_notices, *sync_notices, *draw_notices, *file_notices])
         self._compare_with_recorded()
-        self._report(opened=datetime.now(UTC).isoformat(timespec="seconds"))
+        self._report()
 
     @classmethod
     def open(cls, task_id: str, folder: str | PathLike[str] | None = None, *, seed: str = SELF_STUDY) -> Attempt:
@@ -175,6 +177,8 @@ class Attempt(EventSourcedSession):
         self._save_files()
         if has_work([action]):
             self._identify_log()
+            if action.kind != "poll":  # A page polls by itself while a command is running.
+                self._report_work()
         return output
 
     def choose(self, question: str, option: str) -> None:
@@ -223,6 +227,7 @@ class Attempt(EventSourcedSession):
         self.remember("version", self._version)
         self.remember_cells(answers)
         self._identify_log()
+        self._report_work()
 
     def remember_cells(self, answers: Mapping[str, str]) -> None:
         """Note that the answer cells have had this text, so that running them later does not replace newer work."""
@@ -501,6 +506,12 @@ class Attempt(EventSourcedSession):
         entry = {"best": self.setting("best", int), "solved": self.setting("solved", bool), "helped": self.had_help}
         with suppress(OSError):  # The log is in the same folder, and a failure to save it is reported.
             self.progress.merge({self.key: {**entry, "points": self.task.points, **more}})
+
+    def _report_work(self) -> None:
+        """Make this the task to which Continue leads."""
+        if self.progress.last_worked_on() != self.key:
+            self.visits += 1
+        self._report(worked=datetime.now(UTC).isoformat(timespec="milliseconds"))
 
     def _save_files(self) -> None:
         """Save the files too, for the day on which a newer course replays the log differently."""

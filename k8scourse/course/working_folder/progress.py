@@ -33,6 +33,7 @@ _FIELDS: Mapping[str, type] = {
     "answered": bool,
     "helped": bool,
     "opened": str,
+    "worked": str,
     "due": str,
     "passes": int,
     "reviews": int,
@@ -48,7 +49,7 @@ def progress_key(task: str, variant: str = SELF_STUDY) -> str:
 
 
 class Progress:
-    """For each task: the `best` score, its `points`, when it was `opened`, and the flags `solved` and `helped`.
+    """For each task: the `best` score, its `points`, when it was last `worked` on, and `solved` and `helped`.
 
     What is to be reviewed also has the date on which it is `due`, and its number of `passes`. No value ever decreases,
     so a solved task stays solved when the course is updated. Only a topic's schedule does, as its `reviews` increase.
@@ -91,6 +92,11 @@ class Progress:
             return {}
         refuse_newer(summary, f"the work in {self.folder.parent}")
         return valid_entries(summary)
+
+    def last_worked_on(self) -> str | None:
+        """Return the key of the task in which the learner last ran a command or made an edit, if there is one."""
+        times = {key: entry["worked"] for key, entry in self.read().items() if "worked" in entry}
+        return max(times, key=times.__getitem__, default=None)
 
     def record(self, result: TaskResult, key: str = "") -> None:
         """Record a result under *key*, by default that of its task and variant. Raises OSError."""

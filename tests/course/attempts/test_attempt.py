@@ -399,3 +399,16 @@ def test_a_course_command_is_not_run_again_by_another_window_or_after_reopening(
 )
 def test_a_key_becomes_a_path_only_if_both_of_its_parts_are_safe(key: str, pattern: str) -> None:
     assert attempt_path(key).match(pattern)
+
+
+def test_only_a_command_or_an_edit_makes_a_task_the_last_work(attempt, tmp_path):
+    progress = Progress(tmp_path)
+    assert progress.last_worked_on() is None
+    attempt.run("kubectl get pods")
+    other = Attempt.open("concepts/break-the-shop", tmp_path)
+    other.do(Action("wait", seconds=1))
+    other.check()
+    assert progress.last_worked_on() == REPAIR
+    other.write("notes.txt", "Look at the Service.")
+    other.write("notes.txt", "Look at the Pods.")
+    assert (progress.last_worked_on(), other.visits) == (other.key, 1)

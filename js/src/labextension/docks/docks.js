@@ -263,6 +263,12 @@ export class Docks {
     });
     // A solved task stays until the reader moves on, even if the next card is already in view.
     dock.node.addEventListener("keydown", () => this.reader.hold(), { capture: true });
+    /** @param {KeyboardEvent} event */
+    const noteCommand = ({ key, target }) => {
+      const isInTerminal = target instanceof Element && target.closest(".k8s-wb-terminal");
+      if (key === "Enter" && isInTerminal) this.#course.noteCommand(page.path);
+    };
+    if (kind === "cluster") dock.node.addEventListener("keydown", noteCommand, { capture: true });
     return dock;
   }
 

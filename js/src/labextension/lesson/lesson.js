@@ -260,7 +260,7 @@ export class Lesson {
     this.docks.startTask(cell ? taskOf(sourceOf(cell)) : target);
     this.#host.reveal(this.panel);
     if (this.#page.exercise) this.docks.reader.goTo(this.#page.cells[0]);
-    else if (cell) this.docks.reader.goTo(cell);
+    else if (cell) this.docks.reader.stayAt(cell);
   }
 
   /**
@@ -485,7 +485,10 @@ export class Lesson {
   /** @param {import("@jupyterlab/notebook").INotebookCellExecutor.IRunCellOptions} options */
   run(options) {
     const source = sourceOf(options.cell);
-    if (!isIndependent(source)) this.docks.followCell();
+    if (!isIndependent(source)) {
+      this.docks.followCell();
+      this.#course.noteCommand(this.path);
+    }
     if (this.#interruption === "stopped") void this.reconnect();
     if (taskOf(source)) {
       clearTimeout(this.#taskTimer); // Run All opens only the last task.

@@ -200,6 +200,15 @@ export class Reader {
   }
 
   /**
+   * Scrolls to a cell, and keeps it at the top while the cells above it are rendered.
+   * @param {Cell} cell
+   */
+  stayAt(cell) {
+    this.goTo(cell);
+    this.returnTo({ id: cell.model.id, top: this.#notebook.node.getBoundingClientRect().top });
+  }
+
+  /**
    * Scrolls to a heading, also while the lesson is still being rendered.
    * @param {string} heading as plain text
    */

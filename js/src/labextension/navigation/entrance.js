@@ -141,6 +141,6 @@ export class Entrance {
     if (page !== CONTINUE && !linked)
       Notification.info("The course has no page with this link's address.", { autoClose: 15000 });
     const step = linked ?? course.nextStep(undefined) ?? course.steps[0];
-    await this.#navigator.moveOn(step.path);
+    await this.#navigator.moveOn(step.path, linked ? undefined : course.nextTask(step, undefined)?.id);
   }
 }

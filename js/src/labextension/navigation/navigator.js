@@ -175,7 +175,6 @@ export class Navigator {
 
   #followCurrent() {
     this.#showDocks();
-    this.#course.visit(this.currentPath);
     if (this.#notebooks.currentWidget && this.#course.stepAt(this.currentPath)) {
       this.#spareKernel.prepareAfter(this.#notebooks.currentWidget, this.#course.stepAfter(this.currentPath)?.path);
     }
@@ -298,13 +297,10 @@ export class Navigator {
     if (!lesson.protocol || !lesson.saveError) lesson.panel.dispose();
   }
 
-  /** Opens the next unfinished step, at the task that the learner has started, if there is one. */
+  /** Opens what the learner last worked on or, if that is solved, their next step. */
   resume() {
     const step = this.#course.nextStep(this.currentPath);
-    if (!step) return undefined;
-    const isUnderway = step.path === this.currentPath || step.tasks.some(this.#course.isStarted);
-    const task = isUnderway ? step.tasks.find((task) => !this.#course.isSolved(task)) : undefined;
-    return this.moveOn(step.path, task?.id);
+    return step && this.moveOn(step.path, this.#course.nextTask(step, this.currentPath)?.id);
   }
 
   /**
