@@ -27,6 +27,11 @@ def test_the_evening_ends_beside_the_learners_shop_and_leads_on_to_the_day(page:
     assert axe_findings(page, routes) == []
 
     learner.expect_terminal("$")
+    routes.get_by_role("radio", name="One evening").focus()
+    for key, title in (("Down", "One day"), ("Down", "Core path"), ("Up", "One day"), ("Up", "One evening")):
+        page.keyboard.press(f"Arrow{key}")
+        expect(learner.bar).to_contain_text(f"{title}: ")
+        expect(routes.get_by_role("radio", name=title)).to_be_focused()
     Progress(course_lab.work).merge({"concepts/ready-but-refused": {"solved": True}})
     page.goto(f"{course_lab.url}/lab/tree/notebooks/01-core-concepts/10-services.ipynb?token={TOKEN}")
     learner.notebook.get_by_role("button", name="Next: A release and an outage").click()
@@ -40,6 +45,8 @@ def test_the_evening_ends_beside_the_learners_shop_and_leads_on_to_the_day(page:
     learner.expect_notebook("Your shop is open")
     expect(learner.dock.locator(".cm-content")).to_contain_text("photo-shop:2.0")
     expect(learner.notebook.locator("span.k8s-if-built")).to_be_visible()
+    expect(learner.notebook.locator("span.k8s-if-finished")).to_be_hidden()
+    expect(learner.notebook.locator("span.k8s-if-unfinished")).to_be_visible()
     expect(learner.goals).to_be_hidden()
     expect(learner.notebook.locator("li[data-done]")).to_have_text([re.compile("Service")])
     assert axe_findings(page, learner.notebook.get_by_role("region", name="Your progress")) == []
@@ -47,6 +54,7 @@ def test_the_evening_ends_beside_the_learners_shop_and_leads_on_to_the_day(page:
     learner.notebook.get_by_role("button", name="Go on: One day").click()
     learner.expect_notebook("Namespaces and contexts")
     expect(learner.bar).to_contain_text("One day: 2 of")
+    expect(learner.show_panel().get_by_role("button", name="Your shop is open")).to_be_visible()
 
 
 def test_continue_returns_to_the_last_work_although_earlier_tasks_are_unsolved(page: Page, course_lab: Lab) -> None:

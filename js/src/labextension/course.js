@@ -330,11 +330,31 @@ export class Course {
     const chapter = this.chapterOf(step);
     if (chapter && !steps.includes(chapter.pages[0]))
       return { title: chapter.title, ...this.score(this.stepsIn(chapter)) };
-    // What the learner has solved at the end of a shorter route still counts.
-    const earlier = (this.outline?.endings ?? []).filter((page) => !steps.includes(page));
-    const extra = this.score(earlier).solved;
-    const { solved, total } = this.score(steps);
-    return { title: this.route.title, solved: solved + extra, total: total + extra };
+    return { title: this.route.title, ...this.score(this.countedSteps()) };
+  }
+
+  /**
+   * Returns the pages that end the shorter routes. A longer route keeps them, although Next does not lead there.
+   * @param {Route} route
+   */
+  earlierEndings(route = this.route) {
+    const shorter = this.routes.slice(0, this.routes.indexOf(route)).flatMap((other) => this.stepsOn(other));
+    return [...new Set(shorter)].filter((step) => this.isEnding(step) && !this.stepsOn(route).includes(step));
+  }
+
+  /**
+   * Returns the steps whose tasks make up the progress on a route: its own, and other endings that the learner has begun.
+   * @param {Route} route
+   */
+  countedSteps(route = this.route) {
+    const steps = this.stepsOn(route);
+    const begun = (this.outline?.endings ?? []).filter((page) => !steps.includes(page) && this.#hasBegun(page));
+    return [...steps, ...begun];
+  }
+
+  /** Whether the learner has solved every task of a route. Incidents are extra. @param {Route} route */
+  hasFinished(route) {
+    return this.stepsOn(route).every(({ tasks }) => tasks.every((task) => task.is_incident || this.isSolved(task)));
   }
 
   /**
@@ -451,6 +471,11 @@ export class Course {
     return next ?? steps.find((step) => step.tasks.length > 0 && !this.isDone(step));
   }
 
+  /** @param {Step} step */
+  #hasBegun({ tasks }) {
+    return tasks.some((task) => this.#workTime(task) > 0 || this.isSolved(task));
+  }
+
   /** A handout with hidden goals can be done without being solved. @param {Step} step */
   #isHandoutDone(step) {
     const assignment = this.assignmentAt(step.path);
@@ -464,8 +489,7 @@ export class Course {
    * @param {string | undefined} currentPath
    */
   nextTask(step, currentPath) {
-    const hasBegun = step.tasks.some((task) => this.#workTime(task) > 0 || this.isSolved(task));
-    if (!hasBegun && step.path !== currentPath) return undefined;
+    if (!this.#hasBegun(step) && step.path !== currentPath) return undefined;
     return this.#taskAhead(step) ?? step.tasks.find((task) => !this.isSolved(task));
   }
 

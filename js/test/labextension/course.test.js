@@ -383,6 +383,13 @@ describe("the Course menu", () => {
     assert.deepEqual(texts("button[disabled]"), [COMMANDS.reset]);
   });
 
+  test("a longer route keeps the last pages of a shorter one", async () => {
+    const files = { ...WITH_EVENING, "work/preferences.json": '{"path": "core"}' };
+    await openMenu(pathOf("goodbye"), { files, progress: solved("pods/create", "pods/delete", "pods/label") });
+    assert.deepEqual(rowsOf("chapter 1").slice(-2), ["finale|, not started", "goodbye"]);
+    assert.deepEqual([texts("summary")[0], expanded()], ["1|Pods|, solved", ["chapter 1"]]);
+  });
+
   test("a row opens its page or task, and closes the menu", async () => {
     const { menu, calls } = await openMenu(pathOf("01-run"));
     await press("delete");
@@ -521,10 +528,33 @@ describe("the card at the end of a page", () => {
     const { course } = await loadCourse({ files: WITH_EVENING, progress });
     const { calls, navigator } = recordCalls();
     redraw(document.body, ending(course, course.stepAt(pathOf("goodbye")), navigator));
-    assert.deepEqual(texts("[data-done], p"), ["One evening: finished", "You have solved 3 tasks.", "About core."]);
+    assert.deepEqual(texts("[data-done], p"), [
+      "One evening: finished",
+      "One evening: 3 of 3 tasks solved",
+      "About core.",
+    ]);
     assert.equal(course.builtTask(pathOf("goodbye")), "pods/finale");
     await press("Go on");
     assert.deepEqual([course.route.name, calls], ["core", [[pathOf("01-run")]]]);
+  });
+
+  test("a route's last page has the count of the bar, and links what is still open", async () => {
+    const progress = { ...solved("start/play", "pods/create"), "pods/finale": { worked: "2026-03-01" } };
+    const { course } = await loadCourse({ files: WITH_EVENING, progress });
+    course.route = course.routes[1];
+    const { calls, navigator } = recordCalls();
+    redraw(document.body, ending(course, course.stepAt(pathOf("goodbye")), navigator));
+    assert.deepEqual(course.progressAt(), { title: "Core path", solved: 2, total: 6 });
+    assert.deepEqual(texts("h2, p, li"), [
+      "One evening: the end",
+      "Core path: 2 of 6 tasks solved",
+      "Still open:",
+      "label",
+      "finale",
+      "About core.",
+    ]);
+    await press("finale");
+    assert.deepEqual(calls, [[pathOf("finale"), "pods/finale"]]);
   });
 
   test("in an assignment, it lists what is not done", async () => {

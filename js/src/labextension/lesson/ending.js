@@ -3,6 +3,20 @@ import { mainButton, mark, progressBar, progressText } from "../ui/elements.js";
 
 /** @import {Route, Step, TaskEntry} from "../files.js" */
 
+/** A longer list of open tasks would push the way on out of view. */
+const MAX_OPEN_TASKS = 8;
+
+/**
+ * @param {string} title
+ * @param {boolean} isDone
+ * @param {() => void} [open]
+ */
+function row(title, isDone, open) {
+  if (isDone) return element("li", {}, mark("done", "solved"), title);
+  const button = element("button", { type: "button", "data-key": title, onclick: open }, title);
+  return element("li", {}, mark("new", "not solved"), button);
+}
+
 /**
  * Returns the content of the card at the end of a step: what the learner has achieved, and the way on.
  * @param {import("../course.js").Course} course
@@ -13,26 +27,12 @@ export function ending(course, step, navigator) {
   const next = course.stepAfter(step.path);
   const chapter = course.chapterOf(step);
   const route = course.routeFrom(step);
-  if (step === course.stepsOn(route).at(-1) && course.isEnding(step)) return wayOn(course, route, navigator);
+  if (step === course.stepsOn(route).at(-1) && course.isEnding(step)) return wayOn(course, step, navigator);
   const inChapter = chapter ? course.stepsIn(chapter, route) : [];
   // A short route has only some lessons of a chapter, and its own ending.
   const isWhole = chapter?.pages.every((page) => !page.core || inChapter.includes(page)) || !next;
   const endsChapter = chapter && isWhole && step === inChapter.at(-1);
   const { solved, total } = course.score(endsChapter ? inChapter : [step]);
-  /**
-   * @param {string} title
-   * @param {boolean} isDone
-   * @param {() => void} [open]
-   */
-  const row = (title, isDone, open) =>
-    isDone
-      ? element("li", {}, mark("done", "solved"), title)
-      : element(
-          "li",
-          {},
-          mark("new", "not solved"),
-          element("button", { type: "button", "data-key": title, onclick: open }, title),
-        );
   let rows;
   let complete;
   const overall = course.progressAt(step);
@@ -69,19 +69,30 @@ export function ending(course, step, navigator) {
 }
 
 /**
- * Returns the card of a route's last page. It does not count what is left.
+ * Returns the card of a route's last page, with the count of the bar, and the tasks of that route that are still open.
  * @param {import("../course.js").Course} course
- * @param {Route} route
+ * @param {Step} lastPage
  * @param {import("../navigation/navigator.js").Navigator} navigator
  */
-function wayOn(course, route, navigator) {
-  const { solved } = course.score(course.stepsOn(route));
-  const isFinished = course
-    .stepsOn(route)
-    .every(({ tasks }) => tasks.every((task) => task.is_incident || course.isSolved(task)));
+function wayOn(course, lastPage, navigator) {
+  const route = course.routeFrom(lastPage);
+  const isFinished = course.hasFinished(route);
+  const overall = course.progressAt(lastPage);
+  const rows = [];
+  for (const step of course.countedSteps(route)) {
+    for (const task of step.tasks.filter((other) => !course.isSolved(other))) {
+      const title = task.is_incident ? `${task.title} (${step.title})` : task.title;
+      rows.push(row(title, false, () => navigator.moveOn(step.path, task.id)));
+    }
+  }
+  const unlisted = rows.length - MAX_OPEN_TASKS;
   return [
     element("h2", { "data-done": isFinished || undefined }, `${route.title}: ${isFinished ? "finished" : "the end"}`),
-    solved > 0 && element("p", {}, `You have solved ${solved} ${solved === 1 ? "task" : "tasks"}.`),
+    progressBar(overall),
+    element("p", {}, `${overall.title}: ${progressText(overall)}`),
+    rows.length > 0 && element("p", {}, "Still open:"),
+    rows.length > 0 && element("ul", {}, rows.slice(0, MAX_OPEN_TASKS)),
+    unlisted > 0 && element("p", {}, `The Course menu lists ${unlisted} more.`),
     longerRoute(course, route, navigator),
   ];
 }

@@ -109,6 +109,7 @@ export class Presenter {
     if (!this.#course.isEnding(step)) return;
     tickAbilities(panel.node, this.#course);
     panel.toggleClass("k8s-shows-built", Boolean(this.#course.builtTask(path)));
+    panel.toggleClass("k8s-shows-finished", this.#course.hasFinished(this.#course.routeFrom(step)));
   }
 
   #foldRecap() {

@@ -129,7 +129,7 @@ export class CoursePanel extends Widget {
    */
   #sectionsAt(step) {
     const own = this.#course.chapterOf(step);
-    const chapter = own ?? this.#chaptersOnRoute.at(this.#course.isEnding(step) ? -1 : 0);
+    const chapter = own ?? (step && this.#course.isEnding(step) ? this.#chapterBefore(step) : this.#chaptersOnRoute[0]);
     const number = chapter && Number(this.#course.outline?.chapters.indexOf(chapter)) + 1;
     const keys = [`chapter ${number}`, this.#mainAssignment?.folder];
     if (step && own && !this.#course.stepsIn(own).includes(step)) keys.push(`more ${number}`);
@@ -249,17 +249,36 @@ export class CoursePanel extends Widget {
   }
 
   /**
+   * Returns the chapter under which an ending is listed, which is the last one of its route.
+   * @param {Step} ending
+   */
+  #chapterBefore(ending) {
+    const steps = this.#course.stepsOn(this.#course.routeFrom(ending));
+    return this.#course.outline?.chapters.findLast(({ pages }) => pages.some((page) => steps.includes(page)));
+  }
+
+  /**
+   * Returns the endings of the learner's route, and of the shorter ones, that are listed under a chapter.
+   * @param {Chapter} chapter
+   */
+  #endingsIn(chapter) {
+    const own = this.#course.stepsOn().filter((step) => this.#course.isEnding(step));
+    return [...this.#course.earlierEndings(), ...own].filter((step) => this.#chapterBefore(step) === chapter);
+  }
+
+  /**
    * Lists the chapter's steps that are on the learner's route, and folds the others away.
    * @param {Chapter} chapter
    * @param {number} number Its place in this course.
    */
   #chapter(chapter, number) {
     const { pages, exercises, needs } = chapter;
-    const onRoute = this.#course.stepsIn(chapter);
-    if (chapter === this.#chaptersOnRoute.at(-1))
-      onRoute.push(...this.#course.stepsOn().filter((step) => this.#course.isEnding(step)));
+    const onRoute = [...this.#course.stepsIn(chapter), ...this.#endingsIn(chapter)];
     const others = [...pages, ...exercises].filter((step) => !onRoute.includes(step));
-    const { solved, total } = this.#course.score(onRoute);
+    const counted = this.#course.countedSteps();
+    const { solved, total } = this.#course.score(
+      onRoute.filter((step) => !this.#course.isEnding(step) || counted.includes(step)),
+    );
     const isDone = solved > 0 && solved === total;
     return section(
       `chapter ${number}`,

@@ -33,8 +33,7 @@ export function offerRoutes(page, course) {
   const list = page.querySelector("ul.k8s-routes");
   if (list) {
     const group = element("div", { className: "k8s-routes", role: "radiogroup", "aria-label": "Your route" });
-    // The notebook would take the arrow keys, and a double click for a request to edit the cell.
-    group.dataset.lmSuppressShortcuts = "true";
+    // The notebook would take a double click for a request to edit the cell.
     group.addEventListener("dblclick", (event) => event.stopPropagation());
     list.replaceWith(group);
   }
@@ -50,6 +49,8 @@ export function offerRoutes(page, course) {
         type: "radio",
         name: "k8s-route",
         "data-key": route.name,
+        // The notebook's shortcuts for the arrow keys match the focused element, before any that contains it.
+        "data-lm-suppress-shortcuts": true,
         checked: route === course.route,
         onchange: () => (course.route = route),
       }),
