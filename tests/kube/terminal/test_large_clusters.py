@@ -28,7 +28,8 @@ def export(tmp_path_factory: pytest.TempPathFactory) -> Path:
 
 
 @pytest.fixture
-def copy(export: Path, monkeypatch: pytest.MonkeyPatch) -> Cluster:
+def copy(export: Path, tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Cluster:
+    monkeypatch.chdir(tmp_path)  # The shell writes its files into the current folder.
     monkeypatch.setattr(limits, "MAX_TEXT", 10_000)
     monkeypatch.setattr(limits, "_LONG_TEXT", 2_500)
     monkeypatch.setattr(control_plane, "CHARACTERS_PER_POD", 0)
