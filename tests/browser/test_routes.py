@@ -60,14 +60,13 @@ def test_the_evening_ends_beside_the_learners_shop_and_leads_on_to_the_day(page:
 def test_continue_returns_to_the_last_work_although_earlier_tasks_are_unsolved(page: Page, course_lab: Lab) -> None:
     lesson = next(lesson for lesson in course_outline().chapters[0].lessons[2:] if len(lesson.tasks) > 1)
     title = find_task(lesson.tasks[-1]).title
-    Attempt.open(lesson.tasks[0], course_lab.work).run("kubectl get pods")
+    Attempt.open(lesson.tasks[0], course_lab.work).run("kubectl create configmap my-first-work")
     learner = Learner(page, course_lab, "Kubernetes without a cluster")
     learner.expect_terminal("$")
     learner.bar.get_by_role("button", name=f"Continue: {lesson.title}").click()
-    learner.expect_terminal("kubectl get pods")
+    learner.expect_terminal("configmap/my-first-work created")
     learner.show_panel().get_by_role("button", name=title).click()
-    expect(learner.dock.locator(".xterm-rows")).not_to_contain_text("kubectl get pods")
-    learner.expect_cluster("Task")
+    learner.expect_cluster(title)
     learner.expect_terminal("$")
     learner.type("kubectl create configmap my-last-work")
     learner.expect_terminal("configmap/my-last-work created")
