@@ -105,6 +105,7 @@ export interface Messages {
   PresentFrame: PresentFrame;
   PreviewFrame: PreviewFrame;
   PreviewRequest: PreviewRequest;
+  ProgressReport: ProgressReport;
   QuestionText: QuestionText;
   RecordedChoice: RecordedChoice;
   RecordedControl: RecordedControl;
@@ -1000,7 +1001,7 @@ export interface InitialState {
   screen?: TerminalScreen;
   answer?: AnswerCells;
   task?: Instructions | GoalsCard | ExamCard | null;
-  progress?: string;
+  progress?: ProgressReport;
   hides_editor?: boolean;
   hides_totals?: boolean;
   is_sandbox?: boolean;
@@ -1075,6 +1076,15 @@ export interface TerminalScreen {
 export interface Instructions {
   title: string;
   text: string;
+}
+/**
+ * A task's entry in the learner's progress file, which the page need not read before it counts the task.
+ */
+export interface ProgressReport {
+  key: string;
+  entry: {
+    [k: string]: unknown;
+  };
 }
 /**
  * What the page need not read, because it would be skipped.
@@ -1625,7 +1635,7 @@ export interface WorkbenchState {
   screen?: TerminalScreen;
   answer?: AnswerCells;
   task?: Instructions | GoalsCard | ExamCard | null;
-  progress?: string;
+  progress?: ProgressReport;
   /**
    * Whether the task starts without its editor.
    */

@@ -103,7 +103,7 @@ export interface EventDetails {
   lesson: { path: string };
   load: string;
   next: { task: string };
-  progress: undefined;
+  progress: messages.ProgressReport;
   ready: WorkbenchHandle;
   retake: { task: string };
   run: string;

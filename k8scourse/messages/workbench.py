@@ -1,6 +1,6 @@
 """The state of a workbench, and the requests that are answered with it."""
 
-from collections.abc import Callable, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from typing import Literal, NotRequired, TypedDict
 
 from k8scourse.messages.common import Empty, ErrorStatus
@@ -98,6 +98,13 @@ class LoadingStep(TypedDict):
     percent: int
 
 
+class ProgressReport(TypedDict):
+    """A task's entry in the learner's progress file, which the page need not read before it counts the task."""
+
+    key: str
+    entry: Mapping[str, object]
+
+
 class WorkbenchState(TypedDict):
     """Everything that a view shows."""
 
@@ -118,7 +125,7 @@ class WorkbenchState(TypedDict):
     screen: NotRequired[TerminalScreen]
     answer: NotRequired[AnswerCells]
     task: NotRequired[Instructions | GoalsCard | ExamCard | None]
-    progress: NotRequired[str]
+    progress: NotRequired[ProgressReport]
     hides_editor: NotRequired[bool]
     """Whether the task starts without its editor."""
     hides_totals: NotRequired[bool]

@@ -111,7 +111,7 @@ class TaskWorkbench(BaseWorkbench):
             task["unapplied"] = self._unapplied() if self._offers_apply(task) else None
         state["hides_editor"] = attempt.task.raw.get("editor") == "closed"
         state["hides_totals"] = not self._counts_requests
-        state["progress"] = f"{attempt.setting('best', int)} {attempt.setting('solved', bool)} {attempt.visits}"
+        state["progress"] = {"key": attempt.key, "entry": attempt.summary}
         state["stale"] |= self._is_check_due() or self._is_success_due() or self._answers.is_stale
         answer = self._answers.message
         state["versions"]["answer"] = answer and answer["version"]

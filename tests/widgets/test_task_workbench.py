@@ -96,15 +96,20 @@ def test_a_milestone_that_is_checked_before_apply_ends_only_after_it(tmp_path):
     assert write(view, "shop/more.yaml", manifest("a"))["task"]["unapplied"] is None
 
 
+def reported_score(view):
+    entry = view.state["progress"]["entry"]
+    return entry["best"], entry["solved"]
+
+
 def test_starting_over_takes_back_solved_and_the_feedback_but_not_the_progress(tmp_path):
     view = open_small(tmp_path)
-    assert view.state["progress"].startswith("0 False ")
+    assert reported_score(view) == (0, False)
     view.run(create("a"))
     assert SOLVED in view.check()["met"]
     assert not view.send("start_over")["task"]["solved"]
     assert SOLVED not in view.send("update")["task"]["met"]
     assert verdicts(view.wait_until_current()) == ["open"]
-    assert view.state["progress"] == "1 True 1"
+    assert reported_score(view) == (1, True)
     assert SOLVED not in open_small(tmp_path).state["task"]["met"]
 
 
@@ -127,11 +132,11 @@ def test_an_exam_toggles_flags_and_starting_over_begins_a_new_sitting(tmp_path):
         view.send("flag", goal=name)
     view.run(create("a", "b", "c"))
     view.wait_until_current()
-    assert view.state["progress"].startswith("0 False ")
+    assert reported_score(view) == (0, False)
     exam = view.send("finish_exam")["task"]["exam"]
     assert (exam["started"], exam["flags"], exam["finished"]) == (1000, ["a", "c"], True)
     assert not {SOLVED, "scores"} & {*view.wait_until_current().get("met", ()), *view.state["task"]}
-    assert view.state["progress"] == "3 True 1"
+    assert reported_score(view) == (3, True)
     assert view.send("start_over")["task"]["exam"] == unstarted
 
 

@@ -4,12 +4,13 @@ import { Queue } from "../queue.js";
 import { Assignment } from "./assignments/assignment.js";
 import { WrittenAnswers } from "./assignments/written-answers.js";
 import { isStaticSite } from "./hosting/static-site.js";
+import { LastWork } from "./last-work.js";
 import { Glossary } from "./lesson/glossary.js";
 import { recall, remember } from "./memory.js";
-import { impliedRoute, upgradeOutline, workedAt } from "./upgrades.js";
+import { impliedRoute, upgradeOutline } from "./upgrades.js";
 
 /** @import {Contents} from "@jupyterlab/services" */
-/** @import {Chapter, Outline, Route, Step, TaskEntry} from "./files.js" */
+/** @import {Chapter, Outline, Route, Step} from "./files.js" */
 
 /** @typedef {{solved: number, total: number}} Score */
 
@@ -18,7 +19,6 @@ const SEARCH_INDEX = "course-search.json";
 const PROGRESS = "my-work/progress.json";
 const PREFERENCES = "preferences.json";
 const ASSIGNMENTS = "assignments";
-const LESSON_COMMAND = "lesson command";
 /** @type {{type: "file", format: "text"}} */
 const TEXT_FILE = { type: "file", format: "text" };
 const QUESTION_PATHS = /** @type {const} */ (["lesson", "answer_file", "later_answer_file"]);
@@ -58,9 +58,12 @@ export class Course {
   #routeName;
   /** @type {Map<Route, Step[]>} */
   #routeSteps = new Map();
+  #lastWork = new LastWork(this);
   #contents;
   /** The server would mix the bytes of two saves that overlap. */
   #saves = new Queue();
+  /** How often a workbench has reported a change in the progress. */
+  #reportCount = 0;
 
   /** @param {import("@jupyterlab/services").Contents.IManager} contents */
   constructor(contents) {
@@ -178,13 +181,33 @@ export class Course {
     return this.assignments.find(({ folder }) => `${path}/`.startsWith(`${folder}/`));
   }
 
+  /** @returns {Promise<void>} */
   async refresh() {
     if (!this.outline) return;
     const { root } = this;
+    const reportCount = this.#reportCount;
     const progress = await this.#readJson(PathExt.join(root, PROGRESS));
     if (root !== this.root) return; // A page asks as it closes, which it does when another folder is opened.
+    if (reportCount !== this.#reportCount) return this.refresh(); // What has arrived may be older than the report.
     this.progress = progress ?? this.progress;
     this.changed.emit(undefined);
+  }
+
+  /**
+   * Counts what a workbench has saved, in the moment in which it shows it.
+   * @param {import("../messages.js").ProgressReport} report
+   */
+  noteProgress({ key, entry }) {
+    if (!this.outline) return;
+    const known = this.progress[key];
+    const nextStep = this.nextStep(undefined);
+    this.progress[key] = { ...known, ...entry };
+    // Most commands and edits only renew the time, which is no reason to draw anything.
+    const isNews = Object.entries(entry).some(([name, value]) => name !== "worked" && Object(known)[name] !== value);
+    if (!isNews && this.nextStep(undefined) === nextStep) return;
+    this.#reportCount++;
+    this.changed.emit(undefined);
+    if (entry.solved && !known?.solved) void this.refresh(); // An incident also changes the schedule of its topic.
   }
 
   /** @param {{id: string}} task */
@@ -348,7 +371,9 @@ export class Course {
    */
   countedSteps(route = this.route) {
     const steps = this.stepsOn(route);
-    const begun = (this.outline?.endings ?? []).filter((page) => !steps.includes(page) && this.#hasBegun(page));
+    const begun = (this.outline?.endings ?? []).filter(
+      (page) => !steps.includes(page) && this.#lastWork.hasBegun(page),
+    );
     return [...steps, ...begun];
   }
 
@@ -417,37 +442,7 @@ export class Course {
    */
   noteCommand(path) {
     const step = this.stepAt(path);
-    if (step && !step.experiment) remember(LESSON_COMMAND, { path, time: Date.now() });
-  }
-
-  /** When the learner last worked on a task, in milliseconds, or 0. @param {TaskEntry} task */
-  #workTime = (task) => Date.parse(workedAt(this.progress[task.id]) ?? "") || 0;
-
-  /**
-   * Returns the page on which the learner last ran a command or made an edit, if there is one.
-   * The start page does not count, because every visit begins there.
-   * @param {Step[]} pages
-   */
-  #lastWorkAmong(pages) {
-    const command = recall(LESSON_COMMAND);
-    let latest;
-    let latestTime = 0;
-    for (const page of pages.filter((other) => other !== this.outline?.start)) {
-      const time = Math.max(page.path === command?.path ? command.time : 0, ...page.tasks.map(this.#workTime));
-      if (time <= latestTime) continue;
-      latest = page;
-      latestTime = time;
-    }
-    return latest;
-  }
-
-  /**
-   * Returns the first unsolved task of a step, from the one that the learner last worked on.
-   * @param {Step} step
-   */
-  #taskAhead({ tasks }) {
-    const times = tasks.map(this.#workTime);
-    return tasks.slice(times.indexOf(Math.max(...times))).find((task) => !this.isSolved(task));
+    if (step && !step.experiment) this.#lastWork.noteCommand(path);
   }
 
   /**
@@ -457,23 +452,18 @@ export class Course {
    */
   nextStep(currentPath) {
     const handouts = this.assignments.flatMap(({ items }) => items.filter(({ kind }) => kind === "exercise"));
-    const last = this.#lastWorkAmong([...this.steps, ...(this.outline?.reference ?? []), ...handouts]);
-    if (last && this.#taskAhead(last) && !this.#isHandoutDone(last)) return last;
-    const latest = this.#lastWorkAmong(this.steps) ?? this.steps[0];
+    const last = this.#lastWork.pageAmong([...this.steps, ...(this.outline?.reference ?? []), ...handouts]);
+    if (last && this.#lastWork.taskAhead(last) && !this.#isHandoutDone(last)) return last;
+    const latest = this.#lastWork.pageAmong(this.steps) ?? this.steps[0];
     if (this.isEnding(latest) && !this.stepsOn().includes(latest)) return this.firstUnfinished();
     const steps = this.stepsOn(this.routeFrom(latest));
     /** @param {Step} step */
     const isUnread = (step) => step.path !== currentPath && !this.isOverview(step);
     /** @param {Step} step */
-    const isOpen = (step) => (step.tasks.length ? this.#taskAhead(step) : isUnread(step));
+    const isOpen = (step) => (step.tasks.length ? this.#lastWork.taskAhead(step) : isUnread(step));
     const ahead = steps.includes(latest) ? steps : this.steps;
     const next = ahead.slice(ahead.indexOf(latest)).find((step) => steps.includes(step) && isOpen(step));
     return next ?? steps.find((step) => step.tasks.length > 0 && !this.isDone(step));
-  }
-
-  /** @param {Step} step */
-  #hasBegun({ tasks }) {
-    return tasks.some((task) => this.#workTime(task) > 0 || this.isSolved(task));
   }
 
   /** A handout with hidden goals can be done without being solved. @param {Step} step */
@@ -489,8 +479,8 @@ export class Course {
    * @param {string | undefined} currentPath
    */
   nextTask(step, currentPath) {
-    if (!this.#hasBegun(step) && step.path !== currentPath) return undefined;
-    return this.#taskAhead(step) ?? step.tasks.find((task) => !this.isSolved(task));
+    if (!this.#lastWork.hasBegun(step) && step.path !== currentPath) return undefined;
+    return this.#lastWork.taskAhead(step) ?? step.tasks.find((task) => !this.isSolved(task));
   }
 
   /** Returns where a learner goes on who comes from a shorter route: a lesson that only theirs has, if one is open. */

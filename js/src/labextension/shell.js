@@ -370,7 +370,7 @@ function listen(course, navigator) {
       handle(lesson, /** @type {CustomEvent<EventDetails[Name]>} */ (event).detail);
     });
   on("answer", (lesson, answers) => lesson.writeAnswers(answers));
-  on("progress", () => course.refresh());
+  on("progress", (_, report) => course.noteProgress(report));
   on("lesson", (_, wanted) => {
     const step = course.steps.find(({ path }) => path.endsWith(wanted.path));
     if (step) void navigator.open(step.path);

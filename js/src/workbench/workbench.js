@@ -361,9 +361,10 @@ class Workbench {
     if (!state.task) return;
     const task = taskInFrame(state.task, frame);
     this.task.update(task);
-    if (task.solved !== state.task.solved || state.progress === this.#progress) return;
-    this.#progress = state.progress;
-    this.#emit("progress");
+    const progress = JSON.stringify(state.progress);
+    if (task.solved !== state.task.solved || progress === this.#progress) return;
+    this.#progress = progress;
+    this.#emit("progress", state.progress);
   }
 
   /** @param {string} error */

@@ -228,6 +228,47 @@ describe("the course", () => {
     assert.equal(course.nextTask(course.nextStep(undefined), undefined).id, "pods/delete");
   });
 
+  test("Continue opens a retake until it is solved", async () => {
+    const first = { "pods/create": { ...earlier, solved: true, helped: true } };
+    const { course, setProgress } = await loadCourse({ progress: { ...first, "pods/create 2": later } });
+    assert.equal(course.nextTask(course.nextStep(undefined), undefined).id, "pods/create 2");
+    await setProgress({ ...first, "pods/create 2": { ...later, solved: true } });
+    assert.equal(course.nextTask(course.nextStep(undefined), undefined).id, "pods/delete");
+  });
+
+  test("a success counts at once, and an older response does not take it back", async () => {
+    const { course, contents } = await loadCourse();
+    const get = contents.get.bind(contents);
+    const requested = Promise.withResolvers();
+    const delivered = Promise.withResolvers();
+    contents.get = async (path) => {
+      const response = await get(path);
+      if (!path.endsWith("progress.json")) return response;
+      requested.resolve();
+      await delivered.promise;
+      return response;
+    };
+    const reading = course.refresh();
+    await requested.promise;
+    const counts = [];
+    course.changed.connect(() => counts.push(course.progressAt().solved));
+    contents.files["work/my-work/progress.json"] = solved("pods/create");
+    course.noteProgress({ key: "pods/create", entry: { solved: true } });
+    assert.deepEqual(counts, [1]);
+    delivered.resolve();
+    await reading;
+    assert.deepEqual(new Set(counts), new Set([1]));
+  });
+
+  test("further work on the same task draws nothing", async () => {
+    const { course } = await loadCourse({ progress: { "pods/create": earlier } });
+    const steps = [];
+    course.changed.connect(() => steps.push(course.nextStep(undefined).title));
+    course.noteProgress({ key: "pods/create", entry: later });
+    course.noteProgress({ key: "net/expose", entry: { worked: "2026-03-03T10:00:00Z" } });
+    assert.deepEqual(steps, ["02-expose"]);
+  });
+
   test("Continue opens a handout until it is done", async () => {
     const { course, setProgress } = await loadCourse({ files: HOMEWORK, progress: { "pods/drill v7": later } });
     assert.equal(course.nextStep(undefined).path, HANDOUT);

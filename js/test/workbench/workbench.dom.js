@@ -123,7 +123,7 @@ test("the page learns of a success once, when the picture has shown it", async (
   const showFrame = (met) => fire(find(".k8s-wb-panels"), "k8scourse:frame", { detail: { met } });
   showFrame([]);
   await change({
-    progress: 1,
+    progress: { key: "a", entry: { solved: true } },
     task: { ...TASK, goals: [{ ...GOAL, verdict: "passed" }], solved: true, success: "Done." },
   });
   assert.deepEqual([events.progress.length, texts(".k8s-wb-success")], [0, []]);

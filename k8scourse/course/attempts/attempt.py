@@ -44,7 +44,7 @@ from k8scourse.course.project.project_files import (
     valid_files,
 )
 from k8scourse.course.working_folder.opening import open_working_folder
-from k8scourse.course.working_folder.progress import FILES_SUFFIX, Progress, progress_key
+from k8scourse.course.working_folder.progress import FILES_SUFFIX, Entry, Progress, progress_key
 from k8scourse.course.working_folder.sync_conflicts import merge_conflict_files
 from k8scourse.host.atomic import atomic_write
 from k8scourse.host.build import build_id
@@ -86,7 +86,7 @@ class Attempt(EventSourcedSession):
     Attributes:
         draw: The shop and the faults that were chosen for an incident, or None in any other task.
         result: The result of the latest check, which may be out of date; see `is_result_current`.
-        visits: How often the learner has turned to this task from other work since it was opened.
+        summary: Its entry in the learner's progress, as last saved.
         terminal_check: Computes the result for `course check`. A workbench returns None if it is still at work.
 
     Raises:
@@ -122,7 +122,7 @@ class Attempt(EventSourcedSession):
         self.variant = variant
         self.instance = task.instance(variant)
         self.result: TaskResult | None = None
-        self.visits = 0
+        self.summary: Entry = {}
         self.terminal_check: Callable[[], TaskResult | None] = partial(self.check, diagnoses=True)
         self._result_signature: object = None
         self._checks = EarlierChecks()
@@ -505,12 +505,11 @@ class Attempt(EventSourcedSession):
         """Copy the scores from the log, which is the original, to the summary."""
         entry = {"best": self.setting("best", int), "solved": self.setting("solved", bool), "helped": self.had_help}
         with suppress(OSError):  # The log is in the same folder, and a failure to save it is reported.
-            self.progress.merge({self.key: {**entry, "points": self.task.points, **more}})
+            entries = self.progress.merge({self.key: {**entry, "points": self.task.points, **more}})
+            self.summary = entries.get(self.key, {})
 
     def _report_work(self) -> None:
         """Make this the task to which Continue leads."""
-        if self.progress.last_worked_on() != self.key:
-            self.visits += 1
         self._report(worked=datetime.now(UTC).isoformat(timespec="milliseconds"))
 
     def _save_files(self) -> None:

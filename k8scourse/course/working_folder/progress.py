@@ -93,27 +93,23 @@ class Progress:
         refuse_newer(summary, f"the work in {self.folder.parent}")
         return valid_entries(summary)
 
-    def last_worked_on(self) -> str | None:
-        """Return the key of the task in which the learner last ran a command or made an edit, if there is one."""
-        times = {key: entry["worked"] for key, entry in self.read().items() if "worked" in entry}
-        return max(times, key=times.__getitem__, default=None)
-
     def record(self, result: TaskResult, key: str = "") -> None:
         """Record a result under *key*, by default that of its task and variant. Raises OSError."""
         entry = {"best": result.earned, "points": result.points, "solved": result.complete}
         self.merge({key or progress_key(result.task, result.variant): entry})
 
-    def merge(self, entries: object) -> None:
-        """Add entries, which may be hostile, keeping the higher of each value, or create the file. Raises OSError."""
+    def merge(self, entries: object) -> dict[str, Entry]:
+        """Add entries, which may be hostile, keeping the higher of each value. Return all entries. Raises OSError."""
         added = valid_entries(entries)
         before = self._read()
         if _with_entries(before, added) == before and self.path.exists():
-            return
+            return before
         with exclusive_lock(self.folder.with_name(PROGRESS_LOCK)):
-            before = self._read()  # Another kernel may have written in the meantime.
+            merged = _with_entries(self._read(), added)  # Another kernel may have written in the meantime.
             self.folder.mkdir(parents=True, exist_ok=True)
             with atomic_write(self.path, durable=False) as file:
-                file.write(json.dumps(_with_entries(before, added) | STAMP, indent=1, sort_keys=True) + "\n")
+                file.write(json.dumps(merged | STAMP, indent=1, sort_keys=True) + "\n")
+        return merged
 
 
 def _with_entries(known: dict[str, Entry], added: dict[str, Entry]) -> dict[str, Entry]:

@@ -402,13 +402,12 @@ def test_a_key_becomes_a_path_only_if_both_of_its_parts_are_safe(key: str, patte
 
 
 def test_only_a_command_or_an_edit_makes_a_task_the_last_work(attempt, tmp_path):
-    progress = Progress(tmp_path)
-    assert progress.last_worked_on() is None
+    assert "worked" not in attempt.summary
     attempt.run("kubectl get pods")
     other = Attempt.open("concepts/break-the-shop", tmp_path)
     other.do(Action("wait", seconds=1))
     other.check()
-    assert progress.last_worked_on() == REPAIR
+    assert [key for key, entry in Progress(tmp_path).read().items() if "worked" in entry] == [REPAIR]
     other.write("notes.txt", "Look at the Service.")
-    other.write("notes.txt", "Look at the Pods.")
-    assert (progress.last_worked_on(), other.visits) == (other.key, 1)
+    assert other.summary == Progress(tmp_path).read()[other.key]
+    assert other.summary["worked"] > attempt.summary["worked"]

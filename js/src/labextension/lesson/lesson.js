@@ -257,7 +257,8 @@ export class Lesson {
    */
   revealTask(target) {
     const cell = this.#page.taskCell(target);
-    this.docks.startTask(cell ? taskOf(sourceOf(cell)) : target);
+    const hasVariant = target !== taskId(target);
+    this.docks.startTask(cell && !hasVariant ? taskOf(sourceOf(cell)) : target);
     this.#host.reveal(this.panel);
     if (this.#page.exercise) this.docks.reader.goTo(this.#page.cells[0]);
     else if (cell) this.docks.reader.stayAt(cell);
