@@ -308,6 +308,15 @@ def test_an_override_goes_to_the_gradebook_that_the_course_names() -> None:
     assert {row["learner"]: row["earned"] for row in rows} == {"ada": "7", "grace": "0"}
 
 
+@pytest.mark.parametrize("address", ["ada:s3cret@localhost/grades", "ada@localhost:5432/grades?password=s3cret"])
+def test_a_gradebook_password_in_the_course_file_is_refused_and_not_printed(address, capsys):
+    edit("course.yaml", "time_zone:", f"gradebook: postgresql+psycopg://{address}\ntime_zone:")
+    assert main(["course", "total"]) != 0
+    output = "".join(capsys.readouterr())
+    assert "~/.pgpass" in output
+    assert "s3cret" not in output
+
+
 def test_an_exercise_that_fails_validation_is_not_handed_out() -> None:
     edit(f"exercises/{OWN}/exercise.yaml", "solution: kubectl scale", "solution: echo kubectl scale")
     assert main(["course", "assign", "homework"]) == 2

@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 import json
+import re
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import partial
@@ -49,6 +50,7 @@ from k8scourse.upgrades.course_folder import check_course_format
 OVERRIDES_FILE = "overrides.yaml"
 EXERCISES_FOLDER = "exercises"
 SUBMISSIONS_FOLDER = "submissions"
+_PASSWORD_IN_URL = re.compile(r"://[^:/]*:[^@]+@|[?&]password=")
 _MAX_TITLE_LENGTH = 300
 _PRIVATE_FILES = {"roster": "roster.csv", "secret_file": "secret.txt"}
 
@@ -150,7 +152,7 @@ def _open_course(folder: Path) -> ConfigFile:
 
 def gradebook_url(folder: Path) -> str:
     """Return the URL of the gradebook that grading in *folder* uses. Raises InvalidScenarioFileError or OSError."""
-    return _open_course(folder).value.get("gradebook", _default_gradebook(folder))
+    return _gradebook(_open_course(folder))
 
 
 def private_files(folder: Path) -> list[Path]:
@@ -160,8 +162,12 @@ def private_files(folder: Path) -> list[Path]:
     return [folder / name for name in names if isinstance(name, str) and (folder / name).is_file()]
 
 
-def _default_gradebook(folder: Path) -> str:
-    return f"sqlite:///{folder / 'grades' / 'gradebook.db'}"
+def _gradebook(file: ConfigFile) -> str:
+    url = file.value.get("gradebook", f"sqlite:///{file.path.parent / 'grades' / 'gradebook.db'}")
+    if _PASSWORD_IN_URL.search(url):
+        problem = "has a password, and Git tracks this file; remove it, and put it into ~/.pgpass or PGPASSWORD"
+        raise file.error(("gradebook",), problem)
+    return url
 
 
 @gc_paused()
@@ -211,7 +217,6 @@ def _load_course(file: ConfigFile, assigning: str) -> Course:
     if roster and learners:
         check_extensions(learners, list(assignments), roster)
         _check_learner_ids(file, assignments, [learner.id for learner in learners])
-    gradebook = file.value.get("gradebook", _default_gradebook(folder))
     return Course(
         folder,
         _title(file, ("title",), file.value["title"]),
@@ -219,7 +224,7 @@ def _load_course(file: ConfigFile, assigning: str) -> Course:
         secret,
         learners,
         secret and read_secret(secret, folder),
-        gradebook,
+        _gradebook(file),
         own,
         assignments,
     )
