@@ -4,6 +4,7 @@ from __future__ import annotations
 
 import re
 
+import pytest
 from playwright.sync_api import Page, expect
 
 from k8scourse.content.current_outline import course_outline
@@ -11,6 +12,7 @@ from k8scourse.content.loader import find_task
 from k8scourse.course import Attempt
 from k8scourse.course.working_folder.progress import Progress
 from tests.support.browser.learner import Learner
+from tests.support.browser.returning_learner import ReturningLearner
 from tools.browser.lab import TOKEN, Lab, axe_findings
 
 SHOP = (
@@ -80,3 +82,12 @@ def test_continue_returns_to_the_last_work_although_earlier_tasks_are_unsolved(p
     learner.expect_terminal("configmap/my-last-work created")
     expect(learner.notebook.locator(".k8s-task-cell", has_text=title)).to_be_in_viewport()
     expect(learner.dock.get_by_label("Terminal input")).to_be_focused()
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("seed", [1, 2, 3])
+def test_a_restless_learner_finds_the_last_work_after_every_return(browser, tmp_path, seed):
+    learner = ReturningLearner(browser, tmp_path, seed)
+    for _ in range(3):
+        learner.visit(moves=4)
+    learner.visit(moves=0)

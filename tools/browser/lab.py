@@ -152,10 +152,10 @@ def running_checkout(folder: Path, python: Path) -> Iterator[Lab]:
 
 
 @contextmanager
-def running_launcher(folder: Path) -> Iterator[Lab]:
+def running_launcher(folder: Path, port: int = 0) -> Iterator[Lab]:
     """Run `k8scourse lab` itself, with the subdirectory `work` of *folder* as its working folder."""
     command = [sys.executable, "-m", "k8scourse", "lab"]
-    with serving(folder, command, _environment(folder), cwd=folder) as lab:
+    with serving(folder, command, _environment(folder), cwd=folder, port=port) as lab:
         yield lab
 
 
@@ -237,7 +237,7 @@ def serving(
 def _environment(folder: Path) -> dict[str, str]:
     configuration = folder / ".jupyter"  # The same as on Binder, where *folder* is the home.
     settings = configuration / "labconfig" / "default_setting_overrides.json"
-    settings.parent.mkdir(parents=True)
+    settings.parent.mkdir(parents=True, exist_ok=True)
     settings.write_text(json.dumps(NO_NEWS), encoding="utf-8")
     home = {name: str(folder / name.lower()) for name in ("JUPYTER_DATA_DIR", "IPYTHONDIR")}
     path = os.pathsep.join(filter(None, [str(ROOT), os.environ.get("PYTHONPATH", "")]))

@@ -92,6 +92,16 @@ def running_place(folder: Path, place: str) -> Iterator[tuple[Lab, str]]:
             yield lab, ""
 
 
+def tab_with_late_responses(browser: BrowserContext, chance: random.Random) -> Page:
+    """Open a tab in which the server's and the kernels' responses are delayed at random."""
+    page = browser.new_page()
+    page.set_viewport_size({"width": 1366, "height": 768})
+    page.emulate_media(reduced_motion="reduce")
+    page.on("dialog", Dialog.accept)
+    page.add_init_script(f"({_LATE_RESPONSES})({chance.randrange(1, 2**31 - 1)})")
+    return page
+
+
 class RestlessLearner:
     """One visit in *browser* to the course, which is in the folder *root* of *lab*."""
 
@@ -126,11 +136,7 @@ class RestlessLearner:
     # The window
 
     def _new_tab(self) -> Page:
-        page = self._browser.new_page()
-        page.set_viewport_size({"width": 1366, "height": 768})
-        page.emulate_media(reduced_motion="reduce")
-        page.on("dialog", Dialog.accept)
-        page.add_init_script(f"({_LATE_RESPONSES})({self._random.randrange(1, 2**31 - 1)})")
+        page = tab_with_late_responses(self._browser, self._random)
         page.add_init_script(_FOLLOW_ADDRESS)
         # JupyterLab asks this about a clone's notebook, which is not saved automatically.
         question = page.get_by_role("dialog").filter(has_text="Save your work")
