@@ -1,3 +1,4 @@
-import { register } from "node:module";
+import { registerHooks } from "node:module";
+import { resolve } from "./imports.js";
 
-register("./imports.js", import.meta.url);
+registerHooks({ resolve });

@@ -30,6 +30,8 @@ Object.assign(globalThis, {
   Event: window.Event,
   EventTarget: window.EventTarget,
   CustomEvent: window.CustomEvent,
+  Storage: window.Storage,
+  localStorage: window.localStorage,
   addEventListener: window.addEventListener.bind(window),
   requestAnimationFrame: window.requestAnimationFrame,
   ResizeObserver: class extends Observer {},

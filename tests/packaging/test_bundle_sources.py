@@ -5,6 +5,8 @@ from __future__ import annotations
 import json
 from pathlib import Path
 
+import pytest
+
 from k8scourse.widgets.bundle import loader
 from tools.build import bundle
 
@@ -57,3 +59,12 @@ def test_a_missing_node_is_reported_in_one_sentence_with_advice(monkeypatch) -> 
         assert "install Node.js" in str(error) and "\n" not in str(error)
     else:
         raise AssertionError("there is no node on an empty PATH")
+
+
+@pytest.mark.parametrize(("printed", "is_used"), [("v26.1.0", True), ("v22.9.0", False), ("No version is set", False)])
+def test_the_node_on_the_path_is_used_only_if_it_is_recent(tmp_path, monkeypatch, printed, is_used):
+    for name in ("node", "npm"):
+        (tmp_path / name).write_text(f"#!/bin/sh\necho {printed}\n")
+        (tmp_path / name).chmod(0o755)
+    monkeypatch.setenv("PATH", str(tmp_path))
+    assert (bundle.find_node()[0] == str(tmp_path / "node")) == is_used

@@ -15,8 +15,8 @@ import sys
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
-MIN_NODE_VERSION = 24
-"""The latest that PyPI has. A learner who has only Python builds with that."""
+NODE_VERSION = 26
+"""The oldest that is taken from PATH. A learner who has only Python builds with the latest that PyPI has."""
 HASH_FILE = "sources.sha256"
 
 
@@ -94,8 +94,14 @@ def _environment(node: str) -> dict[str, str]:
 
 
 def find_node() -> tuple[str, list[str]]:
-    """Return the `node` path and the npm command, preferring the build dependency over PATH."""
-    return _node_from_wheel() or _node_from_path()
+    """Return the `node` path and the npm command, from PATH or else from the build dependency. Raises BundleError."""
+    found = _node_from_path() or _node_from_wheel()
+    if found is None:
+        raise BundleError(
+            f"the widget bundle needs Node.js, which was not found: install Node.js {NODE_VERSION} or later, "
+            "or set K8SCOURSE_NO_JS=1 for widgets as plain forms"
+        )
+    return found
 
 
 def _node_from_wheel() -> tuple[str, list[str]] | None:
@@ -109,15 +115,13 @@ def _node_from_wheel() -> tuple[str, list[str]] | None:
     return str(node), [str(node), str(npm)]
 
 
-def _node_from_path() -> tuple[str, list[str]]:
+def _node_from_path() -> tuple[str, list[str]] | None:
     node, npm = shutil.which("node"), shutil.which("npm")
-    advice = f"install Node.js {MIN_NODE_VERSION} or later, or set K8SCOURSE_NO_JS=1 for widgets as plain forms"
     if node is None or npm is None:
-        raise BundleError(f"the widget bundle needs Node.js, which was not found: {advice}")
+        return None
     found = subprocess.run([node, "--version"], capture_output=True, text=True, check=False).stdout.strip()
-    if int(found.lstrip("v").split(".")[0] or 0) < MIN_NODE_VERSION:
-        raise BundleError(f"the widget bundle needs Node.js {MIN_NODE_VERSION} or later, found {found}: {advice}")
-    return node, [npm]
+    major = found.removeprefix("v").partition(".")[0]
+    return (node, [npm]) if major.isdigit() and int(major) >= NODE_VERSION else None
 
 
 def _run(command: list[str], cwd: Path, env: dict[str, str], name: str) -> None:

@@ -15,7 +15,9 @@ export const downloads = [];
 const channels = new Set();
 let lifetime;
 
-for (const name of ["Event", "CustomEvent", "EventTarget", "AbortController"]) globalThis[name] = window[name];
+for (const name of ["Event", "CustomEvent", "EventTarget", "AbortController", "Storage", "localStorage"]) {
+  globalThis[name] = window[name];
+}
 globalThis.DragEvent = class extends MouseEvent {};
 globalThis.CSS = { escape: (text) => text };
 globalThis.requestAnimationFrame = (callback) => setTimeout(callback);
