@@ -766,6 +766,10 @@ export interface StoryStep {
   delay: string;
   is_main: boolean;
   /**
+   * Whether `seconds` only says when the picture noticed the step, which may have happened earlier.
+   */
+  is_undated?: boolean;
+  /**
    * In milliseconds.
    */
   duration?: number;

@@ -63,6 +63,8 @@ class StoryStep(Frame):
     """The objects to highlight."""
     delay: str
     is_main: bool
+    is_undated: NotRequired[bool]
+    """Whether `seconds` only says when the picture noticed the step, which may have happened earlier."""
     duration: NotRequired[int]
     """In milliseconds."""
     since: NotRequired[int]

@@ -4,6 +4,7 @@ from __future__ import annotations
 
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from copy import copy
+from itertools import pairwise
 from typing import TYPE_CHECKING, Unpack
 
 from k8scourse.analysis.reasons.words import word
@@ -40,7 +41,7 @@ from k8scourse.views.live.roles import RoleSceneBuilder
 from k8scourse.views.live.scene import Caption, Scene
 from k8scourse.views.live.scene_builder import SceneBuilder
 from k8scourse.views.live.story import Step, Write, before_last_command, objects_at, steps_since, writes_since
-from k8scourse.views.live.traffic import Audience, shows_result
+from k8scourse.views.live.traffic import Audience, recovery_between, shows_result
 from k8scourse.widgets.arguments import WidgetOptions, checked
 from k8scourse.widgets.base import CourseWidget, Handlers, Synced
 from k8scourse.widgets.frames import SOLVED, Marks, PlayedTest
@@ -190,8 +191,8 @@ class LivePicture(CourseWidget):
         self._scene = self._scene_of(objects, cluster.now)
         present = self._present_frame(self._scene, objects)
         for caption in self._told(Caption(restore.symptom, cause=restore.cause) for restore in restores[:1]):
-            story.append(self._numbered(present, caption))
-        story += self._captions_from_visitors(present)
+            story.append(_undated(self._numbered(present, caption)))
+        story += map(_undated, self._captions_from_visitors(present))
         self._heading_html = self._heading(cluster.view.api_problem)
         with self.hold_sync():
             self.story = story[-MAX_STORY_LENGTH:]
@@ -227,6 +228,11 @@ class LivePicture(CourseWidget):
         """Draw only the symptoms and these settings from the next `refresh` on, or with None, everything."""
         self._disclosure = Disclosure() if shown is None else SymptomsOnly()
         self._disclosure.shown = shown or frozenset()
+
+    def restart_counts(self) -> None:
+        """Count the visitors' requests from now on, so that earlier failures are no longer drawn."""
+        self._audience.since = self.cluster.now
+        self.refresh()
 
     def show_marks(self, marks: Marks) -> None:
         """Change the goals that are ticked in the present."""
@@ -379,10 +385,24 @@ class LivePicture(CourseWidget):
         for time, observed in self._builder.moments(cluster, self._time):
             if (caption := self._disclosure.told(observed)) is None:
                 continue
-            objects = objects_at(cluster, self._builder, self._revision, time)
-            end = Moment(time, cluster.revision, cluster.view.journal.end)
-            steps.append(Step(caption.text, list(caption.keys), end, objects, False, caption.cause, True))
+            steps.append(self._step_at(time, caption))
+        if self._has_visitors:
+            # Requests can begin to work between two steps. A step without a caption lets the visitors say so then.
+            times = sorted({self._time, *(step.time for step in steps), cluster.now})
+            recoveries = [recovery_between(cluster, start, end) for start, end in pairwise(times)]
+            steps += [self._step_at(time, Caption("")) for time in recoveries if time is not None]
         return story + self._frames(sorted(steps, key=lambda step: step.time), marks)
+
+    @property
+    def _has_visitors(self) -> bool:
+        return self.present["traffic"] is not None
+
+    def _step_at(self, time: int, caption: Caption) -> Step:
+        """Return a step that follows all writes of a time, in nanoseconds."""
+        cluster = self.cluster
+        objects = objects_at(cluster, self._builder, self._revision, time)
+        end = Moment(time, cluster.revision, cluster.view.journal.end)
+        return Step(caption.text, list(caption.keys), end, objects, False, caption.cause, True)
 
     def _with_observations(self, story: list[StoryStep], objects: Objects) -> list[StoryStep]:
         """Add the steps that no history holds, such as those of a build."""
@@ -393,8 +413,16 @@ class LivePicture(CourseWidget):
                 story = [step for step in story if step in self.story]
                 was_empty = False
             step = self._numbered(self._present_frame(self._scene_of(objects, self.cluster.now), objects), caption)
-            story = [step] if caption.is_command else [*story, step]
+            is_start = caption.is_command and not self._follows_new_steps(caption, story)
+            story = [_undated(step)] if is_start else [*story, _undated(step)]
         return story
+
+    def _follows_new_steps(self, command: Caption, story: Sequence[StoryStep]) -> bool:
+        """Return whether a command comes after steps that have not been played yet, and that may explain its result."""
+        if command.time is None or not story or story[-1:] == self.story[-1:]:
+            return False
+        # A step of the same second may be the command's own effect.
+        return story[-1].get("seconds", 0) < command.time // SECOND
 
     def _present_frame(self, scene: Scene, objects: Objects) -> Frame:
         now = self.cluster.now
@@ -454,7 +482,9 @@ class LivePicture(CourseWidget):
             caption = Caption(step.caption, step.keys, step.is_command, step.cause)
             if step.is_command or self._command_time is None:
                 self._command_time = step.time
-            frames.append({**self._numbered(frame, caption, step.time - self._command_time), "is_main": step.is_main})
+            if step.caption:
+                numbered = self._numbered(frame, caption, step.time - self._command_time)
+                frames.append({**numbered, "is_main": step.is_main})
             if is_result:
                 earlier = step.objects
                 frames += self._captions_from_visitors(frame)
@@ -542,6 +572,10 @@ def _lead_of_success(story: Sequence[StoryStep], test_steps: list[StoryStep]) ->
         ranks[step["number"]] = step is story[-1], is_turn, step["is_main"]
     numbers = sorted(ranks, key=ranks.__getitem__, reverse=True)[:room]
     return {"numbers": sorted(numbers), "duration": _SUCCESS_STEP_MS}
+
+
+def _undated(step: StoryStep) -> StoryStep:
+    return {**step, "is_undated": True}
 
 
 def _error_in(frame: Frame) -> str:

@@ -73,7 +73,7 @@ def _drawing(still: Still) -> Html:
 def _step_list(still: Still) -> Html:
     items = []
     for step in still.steps:
-        time = element("small", _time_between(still.before, step))
+        time = element("small", "" if step.get("is_undated") else _time_between(still.before, step))
         items.append(element("li", element("span", Html(step["caption"])), " ", time))
     return element("details", element("summary", "All steps as a list"), element("ol", items), class_="steps")
 

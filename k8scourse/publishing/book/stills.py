@@ -9,6 +9,7 @@ import json
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import chdir, contextmanager, redirect_stderr, redirect_stdout
+from copy import copy
 from io import StringIO
 from tempfile import TemporaryDirectory
 from typing import Any, NamedTuple
@@ -18,6 +19,7 @@ from k8scourse.content.folders import content_file
 from k8scourse.content.outline import Page
 from k8scourse.course.attempts.attempt import Attempt
 from k8scourse.messages.picture import PresentFrame, StoryStep
+from k8scourse.publishing.book.listings import parse
 from k8scourse.widgets.base import update_all
 from k8scourse.widgets.live_picture import LivePicture
 from k8scourse.widgets.panels import PANELS, LivePanel, find_panels
@@ -129,6 +131,22 @@ def _command_groups(cells: Sequence[Cell]) -> Iterator[range]:
     yield range(start, len(cells))
 
 
+def _without_chooser(html: str) -> str:
+    """Replace the menu of namespaces with the name of the chosen one, because nothing in a figure can be selected."""
+    if "<select" not in html:
+        return html
+    soup = parse(html)
+    for menu in soup.select("select"):
+        menu.replace_with(f" {menu.select('[selected]')[0]['value']}")
+    return str(soup)
+
+
+def _without_chooser_in[F: (PresentFrame, StoryStep)](frame: F) -> F:
+    frame = copy(frame)
+    frame["heading"] = _without_chooser(frame.get("heading", ""))
+    return frame
+
+
 class _Lesson:
     """A running notebook with its first live view, and the steps of the cells that it has played last."""
 
@@ -142,8 +160,13 @@ class _Lesson:
     def play(self, cells: Iterable[Cell]) -> bool:
         """Run the cells. Returns False as soon as one fails that is not meant to."""
         self.steps = []
+        commands = [cell for cell in cells if cell["cell_type"] == "code"]
+        traffic = self.view and self.view.present["traffic"]
+        # A reader has not watched the outage that is over, and would blame it on these commands.
+        if self.view and commands and traffic and traffic["failed"] and not traffic["error"]:
+            self.view.restart_counts()
         self._before = self.view and self.view.present
-        return all(self._run(cell) for cell in cells if cell["cell_type"] == "code")
+        return all(map(self._run, commands))
 
     def still(self, commands: range, mark: Mapping[str, str]) -> Still | None:
         """Return the view after the last `play`, or None if the notebook has no cluster."""
@@ -152,10 +175,10 @@ class _Lesson:
         return Still(
             caption=mark.get("caption", _USUAL_CAPTION),
             screenshot=mark.get("address", ""),
-            before=self._before,
-            steps=self.steps,
-            after=self.view.present,
-            html=self.view.static_html(),
+            before=_without_chooser_in(self._before),
+            steps=list(map(_without_chooser_in, self.steps)),
+            after=_without_chooser_in(self.view.present),
+            html=_without_chooser(self.view.static_html()),
             commands=commands,
         )
 

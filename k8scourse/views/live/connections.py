@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+from bisect import bisect_left
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import replace
@@ -37,6 +38,7 @@ if TYPE_CHECKING:
 _MAX_STEPS = 4
 _ANY_PORT = "any port"
 _GENERATED_LABELS = ("pod-template-hash", "controller-revision-hash", "pod-template-generation")
+_NETWORK_KINDS = ("Pod", "Namespace", "NetworkPolicy", "ClusterNetworkPolicy")
 
 
 class ConnectionSceneBuilder(SceneBuilder):
@@ -46,6 +48,9 @@ class ConnectionSceneBuilder(SceneBuilder):
     _graph: ConnectionGraph | None = None
     _told: ConnectionGraph | None = None
     """The graph whose changes have had their captions."""
+    _told_revision = 0
+    _is_graph_new = False
+    """Whether `observe_first` has read the graph for the next `observe`."""
     _is_enforced = True
     _tried: tuple[str, str] | None = None
     """The IDs of the two ends of the connection that the learner's last command has tried."""
@@ -82,8 +87,12 @@ class ConnectionSceneBuilder(SceneBuilder):
         self._is_enforced = cluster.view.config.network_policy.enforces
         before = self._graph
         self._graph = connection_graph(cluster, namespace=self.namespace)
+        self._is_graph_new = True
         if before and not self._keeps_focus:
-            self._turn_to(_with_other_decisions(before, self._graph))
+            affected = _with_other_decisions(before, self._graph)
+            # The lesson's text is about its own workload, wherever an earlier command has turned the picture.
+            named = [peer for peer in affected if f"focus={peer.name}" in self.fields and not self._is_chosen]
+            self._turn_to(named or affected)
 
     @property
     def _has_adversary(self) -> bool:
@@ -120,9 +129,17 @@ class ConnectionSceneBuilder(SceneBuilder):
     def begin_story(self) -> None:
         self._tried = None
 
+    def moments(self, cluster: BaseCluster, start: int) -> Iterator[tuple[int, Caption]]:
+        # A changed connection is told at its own time, before what the visitors notice of it.
+        revision = self._told_revision
+        if self._is_graph_new and self._graph and (captions := list(self._changes(cluster))):
+            time = _time_of_change(cluster, self._graph, revision, self.namespace)
+            yield from ((time, caption) for caption in captions)
+
     def observe(self, cluster: BaseCluster) -> Iterator[Caption]:
-        if self._graph is self._told:
+        if not self._is_graph_new:
             self.observe_first(cluster)
+        self._is_graph_new = False
         yield from self._changes(cluster)
         kubelet = cluster.view.find_component(Kubelet)
         request = kubelet and kubelet.tools.processes.last_request
@@ -144,6 +161,7 @@ class ConnectionSceneBuilder(SceneBuilder):
     def _changes(self, cluster: BaseCluster) -> Iterator[Caption]:
         before, graph = self._told, self._graph
         self._told = graph
+        self._told_revision = cluster.revision
         policies = [policy["spec"] for policy in cluster.view.informers.list("networkpolicies.networking.k8s.io")]
         is_edited = policies != self._policies
         self._policies = policies
@@ -157,7 +175,7 @@ class ConnectionSceneBuilder(SceneBuilder):
                 yield Caption("It is **unknown** which connections the real cluster allows.")
             return
         if is_edited and before.arrows and not changed:
-            yield Caption("None of these connections changes. Select a workload for the details.")
+            yield Caption("None of these connections changes.")
         if not before.arrows and all(arrow.is_unrestricted for arrow in graph.arrows):
             if self._is_enforced:
                 yield Caption("No policy applies, so the **network plugin** allows every connection.")
@@ -168,7 +186,9 @@ class ConnectionSceneBuilder(SceneBuilder):
         """Yield one caption for the connections that have changed alike, beginning with the blocked ones."""
         by_cause: dict[tuple[bool, str, bool], list[Arrow]] = {}
         has_causes = len(set(map(_cause, changed))) <= _MAX_STEPS
-        for arrow in sorted(changed, key=lambda arrow: arrow.allowed):
+        # A long caption names only the first connections, which must be those in the picture.
+        drawn_first = sorted(changed, key=lambda arrow: (arrow.server.id != self._focus, arrow.client.id != self._focus))
+        for arrow in sorted(drawn_first, key=lambda arrow: arrow.allowed):
             by_cause.setdefault(
                 (arrow.allowed, _cause(arrow) if has_causes else "", arrow.server.is_named_range), []
             ).append(arrow)
@@ -339,13 +359,28 @@ def _results(graph: ConnectionGraph) -> dict[tuple[str, str], bool]:
     return {(shown[arrow.client.id], shown[arrow.server.id]): arrow.allowed for arrow in graph.arrows}
 
 
+def _time_of_change(cluster: BaseCluster, graph: ConnectionGraph, revision: int, namespace: str) -> int:
+    """Return the time after a revision since which the connections are as in *graph*, the present one."""
+    last_revisions = {}
+    for write in writes_since(cluster, revision):
+        if write.kind in _NETWORK_KINDS:
+            last_revisions[write.time] = write.revision
+
+    def is_as_now(time: int) -> bool:
+        earlier = connection_graph(cluster, _network_at(cluster, last_revisions[time]), namespace)
+        return _results(earlier) == _results(graph)
+
+    times = list(last_revisions) or [cluster.now]
+    return times[bisect_left(times[:-1], True, key=is_as_now)]
+
+
 def _network_at(cluster: BaseCluster, revision: int) -> ClusterNetwork | None:
     """Return the network as it was at a revision, or None if it has not changed since."""
     network = cluster.view.network
     pods = {key_of(pod): pod for pod in network.pods}
     namespaces = {key_of(namespace): namespace for namespace in network.namespaces}
     policies = {key_of(policy): policy for policy in network.policies}
-    by_kind = {"Pod": pods, "Namespace": namespaces, "NetworkPolicy": policies, "ClusterNetworkPolicy": policies}
+    by_kind = dict(zip(_NETWORK_KINDS, (pods, namespaces, policies, policies), strict=True))
     later = [write for write in writes_since(cluster, revision) if write.kind in by_kind]
     if not later:
         return None

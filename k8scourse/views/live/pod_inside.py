@@ -76,6 +76,7 @@ class PodSceneBuilder(SceneBuilder):
             f"You ran `{command}` in **{record.container}**. {_outcome(record)}",
             [_container_key(record.pod, record.container)],
             True,
+            time=record.time,
         )
 
     def scene_at(self, cluster: BaseCluster, objects: Objects, time: int) -> Scene:

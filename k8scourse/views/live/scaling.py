@@ -78,12 +78,14 @@ def _polls(present: _Moment, start: int) -> Iterator[tuple[int, Caption]]:
     """Yield some of KEDA's polls that read a new value."""
     polls = []
     previous = None
+    # The HPA's caption has the value already, and a poll that is told after it would seem to be its late cause.
+    scaled = {one.time for one in present.decisions_about(present.autoscaler) if one.reason.code == Code.HPA_SCALES}
     for decision in present.decisions_about(present.scaled_object):
         if (value := _polled_value(decision)) is None:
             continue
         # What KEDA does or waits for after a poll has a caption of its own.
         is_quiet = decision.reason.code in (Code.HPA_IN_CONTROL, Code.BELOW_ACTIVATION)
-        if is_quiet and value != previous and decision.time > start:
+        if is_quiet and value != previous and decision.time > start and decision.time not in scaled:
             caption = Caption(
                 f"**KEDA** polls, and reads {value:g}.", ["/".join(decision.reason.subject)], is_finding=True
             )

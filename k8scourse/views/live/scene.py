@@ -98,6 +98,8 @@ class Caption(NamedTuple):
     cause: str = ""
     is_finding: bool = False
     """Whether the caption itself names a cause."""
+    time: int | None = None
+    """When a command ran, in nanoseconds, if that is known. It then continues the steps that have led to it."""
 
 
 @dataclass(frozen=True, slots=True)

@@ -2,11 +2,13 @@
 
 from __future__ import annotations
 
+from bisect import bisect_left
 from collections.abc import Collection
 from dataclasses import dataclass
 from http import HTTPStatus
 from itertools import pairwise
 from math import gcd
+from operator import sub
 from typing import TYPE_CHECKING
 
 from k8scourse.analysis.reasons.links import gist
@@ -14,6 +16,7 @@ from k8scourse.analysis.reasons.words import capitalized, with_causes
 from k8scourse.kube.machinery.duration import SECOND
 from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.networking import request_trace
+from k8scourse.kube.networking.policies.endpoints import ADDRESS
 from k8scourse.messages.picture import Traffic
 from k8scourse.views.live.cards import pod_state
 from k8scourse.views.live.damage import orders_fail
@@ -23,6 +26,7 @@ from k8scourse.views.live.wording import event_for
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
     from k8scourse.cluster.visitors import Visit, Visitors
+    from k8scourse.simulation.journal import Reason
 
 MAX_BARS = 80
 MAX_PAGE_LENGTH = 50_000
@@ -45,9 +49,11 @@ class Audience:
     Attributes:
         fields: Those of the picture. The visitors may also place `orders`, be `strangers` who should get no page, or
             be told about in `plain` words.
+        since: The time from which requests are counted, in nanoseconds.
     """
 
     fields: Collection[str] = ()
+    since: int = 0
     _orders_fail: bool = False
     _latest: tuple[int, list[Visit]] | None = None
     """The time and the requests of the last result. A command at the same time starts from them."""
@@ -67,9 +73,9 @@ class Audience:
         else:
             visits = self._earlier_visits(cluster, visitors, objects, time)
         moving = visits if is_result else [visit for visit in visits if _reaches_ready_pod(visit, objects)]
-        traffic = _results(visitors, visits, objects, time)
+        traffic = _results(visitors, visits, objects, self.since, time)
         traffic["requests"] = [{"path": visit.path, "answered": visit.is_answered} for visit in moving]
-        traffic["trouble"] = _trouble(visits, objects, "plain" in self.fields)
+        traffic["trouble"] = _trouble(visitors, visits, objects, "plain" in self.fields)
         # An order can be traced only in the present, so the frames on the way there keep the previous result.
         if "orders" in self.fields and time == cluster.now:
             self._orders_fail = orders_fail(cluster)
@@ -88,10 +94,28 @@ class Audience:
         return cluster.view.visits(time) if is_page and not has_server else visits
 
 
-def _results(visitors: Visitors, visits: list[Visit], objects: Objects, time: int) -> Traffic:
+def recovery_between(cluster: BaseCluster, start: int, end: int) -> int | None:
+    """Return the second between two times at which failing requests began to work, if any. All are in nanoseconds."""
+
+    def is_served(time: int) -> bool:
+        visits = cluster.view.visits(time)
+        return bool(visits) and all(visit.is_answered for visit in visits)
+
+    seconds = range((start // SECOND + 1) * SECOND, end, SECOND)
+    if not seconds or is_served(start):
+        return None
+    # Failures can recur, as in a rollout. Spans that double find the end of the first, also in a wait of days.
+    for power in range(len(seconds).bit_length() + 1):
+        span = seconds[: 2**power]
+        if is_served(span[-1]):
+            return span[bisect_left(span, True, lo=2**power // 2, key=is_served)]
+    return None
+
+
+def _results(visitors: Visitors, visits: list[Visit], objects: Objects, since: int, time: int) -> Traffic:
     # One failure among many successes is what a learner needs to notice. Otherwise, it is the newest Pod's page.
     shown = max(visits, key=lambda visit: (not visit.is_answered, _novelty(visit, objects)), default=None)
-    answered, failed = visitors.counts(time)
+    answered, failed = map(sub, visitors.counts(time), visitors.counts(since), strict=True)
     seconds = (answered + failed) // visitors.config.rate
     bar_seconds = next((length for length in _BAR_SECONDS if length * MAX_BARS >= seconds), _BAR_SECONDS[-1])
     share, blame = _share(visits)
@@ -103,8 +127,8 @@ def _results(visitors: Visitors, visits: list[Visit], objects: Objects, time: in
         "is_answered": bool(shown and shown.is_answered),
         "answered": answered,
         "failed": failed,
-        "assumed": visitors.assumed_count(time),
-        "bars": _bars(visitors, time, bar_seconds * SECOND),
+        "assumed": visitors.assumed_count(time) - visitors.assumed_count(since),
+        "bars": _bars(visitors, since, time, bar_seconds * SECOND),
         "bar_seconds": bar_seconds,
         "requests": [],
         "trouble": {},
@@ -149,16 +173,25 @@ def _serving(objects: Objects) -> Objects:
     return {key: obj for key, obj in objects.items() if obj["kind"] in _SERVING_KINDS}
 
 
-def _trouble(visits: list[Visit], objects: Objects, is_plain: bool) -> dict[str, tuple[str, str]]:
+def _trouble(visitors: Visitors, visits: list[Visit], objects: Objects, is_plain: bool) -> dict[str, tuple[str, str]]:
     """Return a caption and a cause for each way in which requests fail, by a key that is the same for each replica."""
     captions = {}
     for visit in visits:
         # Until its host name exists, nobody visits the application.
         has_failed = not visit.is_answered and visit.outcome != request_trace.NO_SUCH_NAME
-        if has_failed and visit.why and (event := event_for(visit.why, objects, is_plain=is_plain)):
+        if has_failed and visit.why and (event := event_for(_naming(visitors, visit.why), objects, is_plain=is_plain)):
             key = repr(sorted(gist(with_causes(visit.why)), key=repr))
             captions.setdefault(key, (capitalized(event.sentence.replace("{}", event.subject)), event.cause))
     return captions
+
+
+def _naming(visitors: Visitors, why: Reason) -> Reason:
+    """Name the visitors in a reason that knows only their address, which a learner has not seen anywhere."""
+    if why.code != Code.POLICY_DROPS or why.facts["direction"] != "ingress" or why.facts["peer"][0] != ADDRESS:
+        return why
+    # An outside address is one that a rule can allow.
+    peer = ("visitors' address", why.facts["peer"][1], "") if visitors.config.source else ("visitors", "", "")
+    return why._replace(facts={**why.facts, "peer": peer})
 
 
 def _page(visits: list[Visit], shown: Visit | None) -> str:
@@ -190,10 +223,11 @@ def error_text(visit: Visit) -> str:
     return f"Redirected with {status}" if visit.code < 400 else status
 
 
-def _bars(visitors: Visitors, time: int, length: int) -> list[float]:
+def _bars(visitors: Visitors, since: int, time: int, length: int) -> list[float]:
     """Return the share of requests that failed, for each of the latest intervals that had any."""
     last = time // length + 1
-    counts = [visitors.counts(min(number * length, time)) for number in range(last - MAX_BARS, last + 1)]
+    ends = [min(max(number * length, since), time) for number in range(last - MAX_BARS, last + 1)]
+    counts = list(map(visitors.counts, ends))
     shares = []
     for before, after in pairwise(counts):
         if total := sum(after) - sum(before):

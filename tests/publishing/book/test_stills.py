@@ -12,6 +12,7 @@ from k8scourse.content.folders import PUBLISHED_FOLDER, using_course
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.publishing.book.contents import Contents
 from k8scourse.publishing.book.listings import parse
+from k8scourse.publishing.book.still_figures import still_figure
 from k8scourse.publishing.book.stills import record_stills, stills_of
 from k8scourse.publishing.book.writer import book_page, write_book
 from tests.support.own_course import LESSON, add_cell
@@ -103,3 +104,18 @@ def test_a_teachers_caption_is_shown_with_the_picture_and_is_not_searched(course
     page = teachers_lesson(course, tmp_path)
     assert page.select(".still figcaption code")[-1].get_text() == "zebra"
     assert "zebra" not in (tmp_path / "book" / "search-index.js").read_text("utf-8")
+
+
+def test_a_step_whose_time_is_unknown_does_not_get_that_of_the_last_command() -> None:
+    asked = "%%shell\nkubectl create role reader --verb=list --resource=pods\nkubectl get pods --as=ann\nsleep 45"
+    still = stills_of(cells("%lesson demo {panels: [Roles]}", asked))[2]
+    steps = parse(still_figure(still, "page.html", "", is_answer=False)).select(".steps li")
+    assert "forbids" in steps[-1].get_text()
+    assert not any("after" in step.select("small")[0].get_text() for step in steps)
+
+
+def test_a_look_into_a_container_does_not_replace_the_steps_that_explain_what_it_finds() -> None:
+    commands = f"{CREATE}\nkubectl exec deployment/web -- printenv HOME"
+    steps = stills_of(cells("%lesson demo {panels: [Pod]}", commands))[2].steps
+    assert "Deployment" in steps[0]["action"]
+    assert "printenv" in steps[-1]["action"]

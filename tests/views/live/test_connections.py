@@ -184,3 +184,23 @@ def test_an_addon_is_drawn_only_as_a_blocked_caller_or_behind_a_rule():
         observed(builder, cluster, script)
         lines = lines_of(scene_of(builder, cluster))
         assert [line.split()[-1] for line in lines if line.startswith("ingress-nginx")] == verdicts
+
+
+def test_a_change_is_told_at_its_own_time_although_other_pods_change_later(picture):
+    start = picture.present["seconds"]
+    later = "sleep 20; kubectl annotate pod web note=later; sleep 5"
+    play(picture, f"kubectl annotate pod web note-; sleep 10; {policy('db', ingress=[])}; {later}")
+    [change] = [step for step in picture.story if "network plugin" in step["caption"]]
+    assert change["seconds"] == start + 10
+    assert change is not picture.story[-1]
+
+
+def test_a_policy_for_every_pod_returns_to_the_lessons_workload_unless_the_learner_has_chosen_one(picture):
+    play(picture, policy("blog", egress=[]))
+    assert center(picture) == "blog"
+    everyone = """kubectl patch netpol blog --type=merge -p '{"spec": {"podSelector": null}}'"""
+    picture.message_handlers()["focus"]({"name": "default/web"})
+    play(picture, everyone)
+    assert center(picture) == "web"
+    play(picture, "kubectl delete netpol blog")
+    assert center(picture) == "db"
