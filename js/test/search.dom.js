@@ -56,3 +56,23 @@ test("a lesson comes before a summary that mentions the same words", () => {
   ]).find("drain");
   assert.equal(found[0].path, "lesson");
 });
+
+test("a described problem leads to the beginning of its lesson, also in other words", () => {
+  const found = new LessonSearch([
+    { path: "restarts", title: "Restarts", heading: "", text: "A Pod restarts. Its data says why it restarts." },
+    { path: "volumes", title: "Volumes", heading: "", text: "A disk.", problems: "data is lost when a Pod restarts" },
+    { path: "volumes", title: "Volumes", heading: "Claims", text: "A Pod needs a claim for its data." },
+  ]).find("my files disappear when the pod restarts");
+  assert.deepEqual([found[0].path, found[0].heading], ["volumes", ""]);
+});
+
+test("the word that was typed counts more than its synonym, and a contraction counts for nothing", () => {
+  const pages = new LessonSearch([
+    { path: "node", title: "One", heading: "", text: "A node." },
+    { path: "machine", title: "Two", heading: "", text: "A machine." },
+    { path: "election", title: "Three", heading: "", text: "It won." },
+  ]);
+  const paths = (query) => pages.find(query).map(({ path }) => path);
+  assert.deepEqual(paths("my machine won't"), ["machine", "node"]);
+  assert.deepEqual(paths("node"), ["node", "machine"]);
+});

@@ -8,6 +8,7 @@ import re
 from collections.abc import Mapping, Sequence
 from importlib import resources
 from pathlib import Path
+from typing import NamedTuple
 
 from k8scourse.content.outline import Outline
 from k8scourse.kube.machinery.yaml import read_documents
@@ -31,6 +32,13 @@ _LINK = re.compile(r"\[([^\]]*)\]\([^)]*\)")
 _MARKUP = re.compile(r"`([^`\n]*)`|</?[a-z][^>]*>|\*+|(?<= )\||^\|", re.M)
 
 
+class SearchWords(NamedTuple):
+    """The everyday `words` by which a page is found too, and how a beginner describes the `problems` that it solves."""
+
+    words: str = ""
+    problems: Sequence[str] = ()
+
+
 def search_index(outline: Outline, notebooks: Mapping[str, Path]) -> list[dict[str, str]]:
     """Return the sections of the pages that a course lists.
 
@@ -41,7 +49,7 @@ def search_index(outline: Outline, notebooks: Mapping[str, Path]) -> list[dict[s
     Returns:
         For each section: its page's `path` in the working folder and `title`, its `heading`, and its plain `text`.
         The section with which a page begins has no heading. A section's `terms` are the words in bold, which it
-        defines. Those of the first one include the page's `search_words`.
+        defines. Those of the first one include the page's `search_words`, and its `problems` are one on each line.
         Its `kind` is "lesson" if the page has a task, and "reference" otherwise, as for a summary. Each entry of the
         glossary is a section of the kind "definition", whose heading is its letter.
     """
@@ -54,15 +62,18 @@ def search_index(outline: Outline, notebooks: Mapping[str, Path]) -> list[dict[s
             if page.file == GLOSSARY_PAGE and heading:
                 for entry in _ENTRY.findall("".join(pieces)):
                     index.append({**place, "kind": "definition", **_content(heading, [entry])})
+            elif heading or page.name not in words:
+                index.append({**place, **_content(heading, pieces)})
             else:
-                index.append({**place, **_content(heading, pieces, "" if heading else words.get(page.name, ""))})
+                own = words[page.name]
+                index.append({**place, **_content(heading, pieces, own.words), "problems": "\n".join(own.problems)})
     return index
 
 
-def search_words() -> Mapping[str, str]:
-    """Return the everyday words by which each built-in lesson is found too, by the lesson's ID."""
+def search_words() -> Mapping[str, SearchWords]:
+    """Return what leads to each built-in lesson besides its text, by the lesson's ID."""
     text = resources.files("k8scourse.content").joinpath("search_words.yaml").read_text("utf-8")
-    return read_documents(text)[0].value
+    return {name: SearchWords(**entry) for name, entry in read_documents(text)[0].value.items()}
 
 
 def _sections(notebook: Path) -> list[tuple[str, list[str]]]:
