@@ -187,7 +187,7 @@ class ConnectionSceneBuilder(SceneBuilder):
         by_cause: dict[tuple[bool, str, bool], list[Arrow]] = {}
         has_causes = len(set(map(_cause, changed))) <= _MAX_STEPS
         # A long caption names only the first connections, which must be those in the picture.
-        drawn_first = sorted(changed, key=lambda arrow: (arrow.server.id != self._focus, arrow.client.id != self._focus))
+        drawn_first = sorted(changed, key=lambda arrow: [end != self._focus for end in reversed(_ends(arrow))])
         for arrow in sorted(drawn_first, key=lambda arrow: arrow.allowed):
             by_cause.setdefault(
                 (arrow.allowed, _cause(arrow) if has_causes else "", arrow.server.is_named_range), []
