@@ -34,7 +34,7 @@ const TOLERANCE = 0.35;
 /** A page that has only another word for the one that was typed may mean something else. */
 const SYNONYM_WEIGHT = 0.5;
 /** A word that no title, heading, term or problem has is rarely the subject of a question, however rare it is. */
-const INCIDENTAL_WEIGHT = 0.3;
+const INCIDENTAL_WEIGHT = 0.55;
 /** One word in common does not make two problems alike. */
 const MIN_SHARED_WORDS = 2;
 /** From this likeness on, a question describes a lesson's problem, and does not look for a passage. */
