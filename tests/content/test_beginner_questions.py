@@ -41,7 +41,8 @@ def pages_found(questions: list[str]) -> list[list[str]]:
         check=True,
     )
     names = {f"notebooks/{page.file}": page.name for page in (*outline.pages, *outline.reference)}
-    return [[names.get(path, path) for path in paths] for paths in json.loads(result.stdout)]
+    found: list[list[str]] = json.loads(result.stdout)
+    return [[names.get(path, path) for path in paths] for paths in found]
 
 
 def test_a_description_of_a_problem_finds_its_lesson() -> None:

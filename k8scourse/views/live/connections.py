@@ -38,7 +38,7 @@ if TYPE_CHECKING:
 _MAX_STEPS = 4
 _ANY_PORT = "any port"
 _GENERATED_LABELS = ("pod-template-hash", "controller-revision-hash", "pod-template-generation")
-_NETWORK_KINDS = ("Pod", "Namespace", "NetworkPolicy", "ClusterNetworkPolicy")
+_NETWORK_KINDS: Sequence[str] = ("Pod", "Namespace", "NetworkPolicy", "ClusterNetworkPolicy")
 
 
 class ConnectionSceneBuilder(SceneBuilder):
