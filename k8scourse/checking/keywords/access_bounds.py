@@ -193,7 +193,10 @@ def _permission_counterexample(
     role = grant.role
     before = backend.start.view.policy
     found = f"it is allowed by {grant.nameless_source}"
-    observed = f"the {subject} can also {describe_request(request)}, through {grant.nameless_source}"
+    way = f"a {binding['kind']} of the {role['kind']} `{role['metadata']['name']}`"
+    if grant.subject["kind"] == "Group" and grant.subject["name"] != subject.name:
+        way += f" to the group `{grant.subject['name']}`"
+    observed = f"the {subject} can also {describe_request(request)}, through {way}"
     symptom = f"the {subject} can do more than the goal allows"
     scopes = {item.namespace for item in permitted if item.subject == subject}
     if not any(binding is old for old in before.bindings):
