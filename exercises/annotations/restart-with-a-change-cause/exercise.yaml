@@ -50,6 +50,9 @@ goals:
   goal: The change cause of revision 2 names $(ticket), and that of revision 1 is still `Open the shop`.
   after: [restarted]
   feedback: A Deployment copies its change cause to its current ReplicaSet, at the moment at which you set it.
+  causes:
+  - when: [{count: {kind: ReplicaSet, where: {"metadata.annotations['kubernetes.io/change-cause']": Open the shop}, equals: 0}}]
+    text: The change cause of revision 1 was overwritten, because that was still the current revision when the annotation changed.
   do: [{kubectl: rollout history deployment/web}]
   expect: [{output: {matches: '(?s).*\n1 +Open the shop\n2 +[^\n]*$(ticket).*'}}]
   hints: ["Set `kubernetes.io/change-cause` after the restart, or in the same request. Before it, revision 1 is the current one."]

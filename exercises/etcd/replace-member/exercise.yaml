@@ -57,6 +57,7 @@ goals:
   after: [membership]
   explanation: The cluster tolerates another failure.
   feedback: A member that is added counts toward the quorum even before it is started.
+  test: Stop etcd-1
   do:
   - etcd.stop: {member: 1}
   - etcd.put: {key: b, value: new, as: to write after that}

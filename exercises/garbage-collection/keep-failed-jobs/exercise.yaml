@@ -9,8 +9,8 @@ variables:
   failures: [3, 4, 2]
 task: |
   The CronJob `$(job)` requests the gallery every half hour. Last week, the shop was down during the night, and in the morning only the last
-  failed test was left, so nobody could tell how the trouble had begun. Theo also suspends the CronJob for days at a time, and its
-  old Jobs then stay. Change the manifest, but do not suspend it yourself.
+  failed test was left, so nobody could tell how the trouble had begun. Theo also suspends the CronJob for days at a time. It then
+  starts no Jobs, and its old ones stay. Change the manifest, but do not suspend it yourself.
 stage: front-page
 cluster: {nodes: 1}
 panels: [Owners, Cluster]
@@ -42,9 +42,13 @@ wait: 0s
 goals:
 - id: successes
   points: 3
-  goal: The test still runs every half hour, and only the latest successful Job is kept.
+  goal: The test still runs on the hour and on the half hour, and only the latest successful Job is kept.
   field: spec.successfulJobsHistoryLimit
   feedback: By default, a CronJob keeps three successful Jobs and one failed Job.
+  causes:
+  - when: [{field: {kind: CronJob, name: $(job), path: spec.successfulJobsHistoryLimit, equals: 3}}]
+    text: The CronJob keeps three successful Jobs, which is the default.
+  test: Wait for three runs
   do: [{run: 95m}]
   expect:
   - count: {kind: Job, equals: 1}

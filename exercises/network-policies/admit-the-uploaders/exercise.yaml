@@ -57,6 +57,9 @@ goals:
   goal: "`albums` accepts no other client, and no other port."
   field: spec.ingress[0].from
   feedback: The selectors in one peer must both match, while one of several peers is enough. A rule without `ports` opens all of them.
+  causes:
+  - when: [{field: {kind: NetworkPolicy, name: albums, path: "spec.ingress[0].ports", absent: true}}]
+    text: The first rule has no `ports`, so it opens every port.
   expect:
   - connections:
       permitted: &intended

@@ -54,6 +54,9 @@ goals:
   goal: Visitors see the gallery, and their orders are printed.
   after: [others-blocked]
   feedback: A Pod finds a Service by its name, and a policy names the port of the Pod behind it. The logs of `web` and `worker` show what fails.
+  causes:
+  - when: [{count: {kind: NetworkPolicy, where: {"spec.policyTypes[0]": Ingress}, equals: 1}}]
+    text: One of your policies has the type `Ingress`, so it blocks incoming connections. Kubernetes adds that type if `policyTypes` is missing.
   test: Order three prints
   do:
   - order_prints: 3
@@ -66,6 +69,9 @@ goals:
   goal: Every connection in the table is allowed, and incoming connections are not restricted.
   after: [others-blocked]
   feedback: Without `policyTypes`, a policy also isolates its Pods for ingress. A port is TCP unless it names another protocol.
+  causes:
+  - when: [{count: {kind: NetworkPolicy, where: {"spec.policyTypes[0]": Ingress}, equals: 1}}]
+    text: One of your policies has the type `Ingress`, so it blocks incoming connections. Kubernetes adds that type if `policyTypes` is missing.
   expect: [{connections: {required: *table}}]
   hints: ["Give every policy `policyTypes: [Egress]`, and list port 53 twice."]
 takeaway: >-
@@ -137,6 +143,8 @@ wrong_answers:
 - replace: ["  podSelector: {}\n", "  podSelector:\n    matchLabels: {app: albums}\n"]
   fails: others-blocked
   misconception: Only the Pods that exist today need a policy.
+- replace: ["    matchLabels: {app: web}\n  policyTypes: [Egress]\n", "    matchLabels: {app: web}\n"]
+  misconception: A policy with only egress rules does not restrict incoming connections.
 equivalent_mutants:
 - {mutation: "NetworkPolicy: set metadata.name to *", reason: The name does not matter.}
 - {mutation: "NetworkPolicy: drop spec.podSelector", reason: The default selects all Pods too.}

@@ -402,5 +402,7 @@ def _state(case: Case, mistake: LocatedMistake | None, advice: Diagnosis, reason
 
 def _with_opening(opening: str, cause: str) -> str:
     """Say where a cause was observed, because the learner's own cluster may look fine."""
-    article, _, rest = cause.partition(" ")
-    return f"{opening}{article.lower()} {rest}" if opening and article in ("The", "A") else cause
+    first, _, rest = cause.partition(" ")
+    if opening and first in ("The", "A"):
+        return f"{opening}{first.lower()} {rest}"
+    return cause if first[:1].isupper() else opening + cause
