@@ -195,7 +195,7 @@ class LivePicture(CourseWidget):
         self._heading_html = self._heading(cluster.view.api_problem)
         with self.hold_sync():
             self.story = story[-MAX_STORY_LENGTH:]
-            self.present = {**present, "invitation": self._builder.invitation}
+            self.present = {**present, "invitation": self._builder.resting_caption}
             self.html = self.static_html()
 
     @property

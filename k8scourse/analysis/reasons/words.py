@@ -39,6 +39,7 @@ class Words(NamedTuple):
 
     symptom: str = ""
     cause: Any = ""
+    plain_cause: str = ""
     rule: str = ""
     rule_fields: Iterable[str] | None = None
     remedy: str = ""
@@ -96,7 +97,8 @@ def word(reason: Reason, *, shows_causes: bool = True, subject: str = "", is_pla
         return Wording("" if "reveals" in words.flags else fill(words.symptom, fields), "", "")
     remedies = [fill(table()[name].remedy, facts) for name, facts in reason.facts.get("hints") or ()]
     remedy = " ".join(filter(None, [*remedies, fill(words.remedy, fields)]))
-    return Wording(fill(words.symptom, fields), fill(words.cause, fields), remedy)
+    cause = words.plain_cause if is_plain and words.plain_cause else words.cause
+    return Wording(fill(words.symptom, fields), fill(cause, fields), remedy)
 
 
 def lesson_for(reason: Reason) -> str:

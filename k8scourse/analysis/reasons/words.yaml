@@ -2,6 +2,7 @@
 #
 # symptom   What can be observed. The caption of a write does not use it, and says what the write did.
 # cause     Why: one sentence or a list. A diagnosis task and an exam leave it out.
+# plain_cause  What a picture for beginners says instead, if the cause has terms that they have not met.
 # rule      The general statement behind a cause that does not make one itself. Only Check shows it.
 # rule_fields  The fields that the rule is about, if mistakes elsewhere have the same reason. It is like a goal's `feedback_fields`.
 # remedy    What to do about it. Only `explain` shows it. Keep it out of the cause, because a task may rule it out.
@@ -750,6 +751,7 @@ selects_no_pod:
   cause:
     - No Pod in its namespace is labeled `{selector}`.
     - Such Pods exist in {elsewhere:values}, but a Service selects only in its own namespace.
+  plain_cause: It looks for Pods with `{selector}`, and finds none.
   severity: error
   flags: [reveals]
   shows: "{selector}"
@@ -841,6 +843,7 @@ port_closed:
 server_starting:
   symptom: "{subject} gets requests, but refuses them."
   cause: ["Its program is not listening yet.", "{is_unprobed:if}It has no readiness probe that would notice."]
+  plain_cause: Its program is not listening yet.
   severity: error
 listens_on_localhost:
   symptom: "{subject} refuses connections to port {port}."

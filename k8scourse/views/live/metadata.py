@@ -34,7 +34,8 @@ class MetadataSceneBuilder(SceneBuilder):
 
     kinds = _KINDS
     has_preview = False
-    invitation = "Labels are blue, and annotations yellow. Select an object to learn more about it."
+    invitation = "Select an object to learn more about it."
+    legend = "Labels are blue, and annotations yellow."
     _latest: Objects | None = None
     _before: Objects | None = None
     """The objects before the last command."""

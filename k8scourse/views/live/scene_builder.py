@@ -110,6 +110,7 @@ class SceneBuilder:
     kinds: ClassVar[Sequence[str]] = _KINDS
     has_preview: ClassVar[bool] = True
     invitation: ClassVar[str] = "Each change plays here. Select an object to learn more about it."
+    legend: ClassVar[str] = ""
     fields: Collection[str] = ()
     moment: Moment | None = None
     namespace: str = ""
@@ -131,6 +132,11 @@ class SceneBuilder:
     _next_state: int = 0
     _routes_checked_at: int = 0
     _broken_routes: Mapping[str, str] = field(default_factory=dict)
+
+    @property
+    def resting_caption(self) -> str:
+        """The caption while nothing plays. A plain picture has no legend, whose terms come in a later lesson."""
+        return self.invitation if "plain" in self.fields else f"{self.legend} {self.invitation}".strip()
 
     def needs(self, kind: str) -> bool:
         """Return whether the scenes depend on objects of a kind."""
@@ -396,6 +402,7 @@ class SceneBuilder:
         is_strained = key_of(pod) in self._strained
         return replace(
             card,
+            status=status,
             readings=readings,
             notes=notes,
             badges=badges,

@@ -103,6 +103,9 @@ class ShopSceneBuilder(SceneBuilder):
             )  # Its taints would only repeat that.
         elif "capacity" in self.fields:
             node = replace(node, members=pods)
+        elif "plain" in self.fields and node.notes:
+            # The notes are taints, which a later chapter explains.
+            node = replace(node, status="", aside="reserved", notes=(), members=pods)
         else:
             node = replace(node, status="", aside="", members=pods)
         if node.label in self._powered_off:

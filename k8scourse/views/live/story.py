@@ -221,7 +221,7 @@ def _with_events(
     for write in writes:
         event = event_of(write.author, write.old, write.new, objects, is_plain=is_plain, namespace=builder.namespace)
         known[write.key] = write.new or write.old or {}
-        if event and write.reason and not has_flag(write.reason, "routine"):
+        if event and write.reason and _has_cause_to_tell(write.reason, is_plain=is_plain):
             event = event._replace(cause=cause_of(write.reason, known))
         _put(objects, write.key, write.new)
         pairs.append((write, event))
@@ -236,6 +236,12 @@ def _with_events(
             write = Write(decision.revision, decision.time, author, key, None, None, decision.reason, index)
             pairs.append((write, event))
     return pairs
+
+
+def _has_cause_to_tell(reason: Reason, *, is_plain: bool) -> bool:
+    """Return whether the caption of a write gives its cause. A plain picture leaves ReplicaSets out."""
+    is_about_replica_set = reason.facts.get("owner_kind") == "ReplicaSet"
+    return not (has_flag(reason, "routine") or (is_plain and is_about_replica_set))
 
 
 def _new_decisions(decisions: dict[int, Decision], command_times: Collection[int]) -> Iterator[tuple[int, Decision]]:

@@ -43,7 +43,7 @@ def event_for(reason: Reason, objects: Objects, *, is_plain: bool = False) -> Ev
     symptom = word(reason, subject="{}", is_plain=is_plain).symptom
     if not symptom:
         return None
-    cause = cause_of(reason, objects)
+    cause = cause_of(reason, objects, is_plain=is_plain)
     severity = table()[reason.code].severity
     rank = 1 if severity is Severity.WAITING else 2
     name = _name(reason.subject, objects)
@@ -58,11 +58,11 @@ def event_for(reason: Reason, objects: Objects, *, is_plain: bool = False) -> Ev
     )
 
 
-def cause_of(reason: Reason, objects: Objects) -> str:
+def cause_of(reason: Reason, objects: Objects, *, is_plain: bool = False) -> str:
     """Return the cause of a reason, and those that led to it. What happened to another object is a cause, too."""
     parts = []
     for link in [reason] if has_flag(reason, "alone") else with_causes(reason):
-        symptom, cause, _ = word(link, subject=_name(link.subject, objects))
+        symptom, cause, _ = word(link, subject=_name(link.subject, objects), is_plain=is_plain)
         is_told = link is reason or (link.subject == reason.subject and cause)
         parts += [cause] if is_told else [symptom, cause]
     return " ".join(dict.fromkeys(filter(None, parts)))

@@ -41,7 +41,8 @@ def fields_of(template: Any) -> set[str]:
 
 def needed_facts(code: str) -> set[str]:
     words = table()[code]
-    return fields_of([words.symptom, words.cause, words.remedy, words.command, words.shows]) - OF_THE_SUBJECT
+    templates = [words.symptom, words.cause, words.plain_cause, words.remedy, words.command, words.shows]
+    return fields_of(templates) - OF_THE_SUBJECT
 
 
 def code_at(node: ast.AST) -> str:

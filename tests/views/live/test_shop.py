@@ -69,3 +69,10 @@ def test_each_waiting_order_has_a_mark_inside_and_outside_the_shop():
         assert sum(badge.is_ready for badge in card.badges) == 3
     cluster.shell("kubectl run second --image=redis:8; kubectl exec second -- redis-cli rpush orders e")
     assert count_orders(cluster) == Orders(waiting=4, printed=1)
+
+
+@pytest.mark.parametrize(("fields", "shown"), [([], ("", ["gpu:NoSchedule"])), (["plain"], ("reserved", []))])
+def test_a_beginner_sees_that_a_node_is_reserved_and_not_its_taint(fields, shown):
+    tainted = node("gpu-1", {"taints": [{"key": "gpu", "effect": "NoSchedule"}]})
+    [card] = scene_with(ShopSceneBuilder(fields), tainted).nodes
+    assert (card.aside, list(card.notes)) == shown
