@@ -178,7 +178,9 @@ def state_at(case: Case, candidate: CandidateEdit, *, is_shown: bool) -> str:
     if not (change.path and (candidate.is_own or case.is_guided)):
         return ""
     if kind == "command":
-        return f"Look at {code(_replaced_part(change))} in your command." if change.old and not is_shown else ""
+        if is_shown or not change.old:
+            return ""
+        return f"The part of your command to change is {code(_replaced_part(change))}."
     if kind == "lines":
         return f"{code(key)} needs another line." if change.old is MISSING else ""
     if (needed := destination(candidate)) and (move := _about_move(change, needed)):

@@ -354,6 +354,8 @@ def _explained(case: Case, advice: Diagnosis, mistake: LocatedMistake | None, re
     seen = observation(case, is_own_mistake=mistake is not None and mistake.fix.is_all_own)
     if policy.has_independent_goals:
         seen = seen or sentence(case.result.found)  # An exam has tests of its own, which word what they have found.
+    if _states_count(case, reason.cause):
+        seen = ""  # It would repeat the number, with labels that may exist only for the test.
     what_is_wrong = advice.cause or _state(case, mistake, advice, reason, seen)
     cause = f"{reason.cause} {what_is_wrong}".strip()
     is_folded = bool(reason.cause) and _is_needless(case, seen, cause, mistake)
@@ -374,6 +376,15 @@ def _explained(case: Case, advice: Diagnosis, mistake: LocatedMistake | None, re
         command="" if case.reveals(command) else command,
         hint=_left_to_hint(case, mistake),
     )
+
+
+def _states_count(case: Case, cause: str) -> bool:
+    """Return whether a cause is the author's sentence for exactly the number of objects that the goal has found."""
+    stated = next((one for one in case.goal.causes if one.text == cause and len(one.when) == 1), None)
+    if stated is None or case.expectation.word != "count":
+        return False
+    count = stated.when[0].value.get("count", {})
+    return "equals" in count and {**count, "equals": None} == {**case.expectation.argument, "equals": None}
 
 
 def _is_needless(case: Case, seen: str, cause: str, mistake: LocatedMistake | None) -> bool:

@@ -13,6 +13,7 @@ from k8scourse.analysis.explain.health import object_problems
 from k8scourse.analysis.reasons.words import Severity
 from k8scourse.api import Cluster
 from k8scourse.checking.diagnosis.deleted_objects import deleted_objects, undo_offer
+from k8scourse.checking.diagnosis.wording import sentence
 from k8scourse.checking.feedback import NOTE_HEADINGS, PROBLEM_HEADINGS
 from k8scourse.checking.objects import (
     WORKLOADS,
@@ -32,6 +33,9 @@ from k8scourse.kube.machinery.text import pluralize
 from k8scourse.simulation.engine import StepLimitError
 from k8scourse.tasks.model import Goal, Task, TaskInstance
 from k8scourse.tasks.project import EARLIER
+
+_OWN_WORDS = ("remark", "rule violation", "not simulated", "too long")
+"""The kinds of problem whose text is our Markdown. The others quote a program, and are shown as they are."""
 
 
 class GoalView(NamedTuple):
@@ -231,4 +235,7 @@ def _choice_feedback(instance: TaskInstance, outcome: GoalResult) -> tuple[str, 
 
 def _problem(heading: str, problem: AnswerProblem) -> Problem:
     where = f" (line {problem.line})" if problem.line is not None else ""
-    return Problem(f"{heading}{where}.", "\n".join(filter(None, (problem.text, problem.remedy))))
+    parts = [part for part in (problem.text, problem.remedy) if part]
+    if problem.kind in _OWN_WORDS:
+        return Problem(" ".join([f"{heading}{where}.", *map(sentence, parts)]))
+    return Problem(f"{heading}{where}.", "\n".join(parts))

@@ -72,15 +72,26 @@ def test_the_summary_counts_the_visible_goals(second, note, summary):
     assert summary_of(instance_of(goal("a"), goal("b")), result) == summary
 
 
-@pytest.mark.parametrize(("quoted", "texts"), [("", ["remark", "rejected"]), ("name: b", ["rejected"])])
-def test_a_remark_waits_while_check_points_to_a_mistake(tmp_path, quoted, texts):
+REMARK = ("A remark that costs no points. Remark.", "")
+REJECTION = ("A command failed.", "rejected")
+
+
+@pytest.mark.parametrize(("quoted", "shown"), [("", [REMARK, REJECTION]), ("name: b", [REJECTION])])
+def test_a_remark_waits_while_check_points_to_a_mistake(tmp_path, quoted, shown):
     attempt = small_attempt(tmp_path)
     notes = tuple(AnswerProblem(kind, kind) for kind in ("missing", "remark", "rejected"))
     problem = AnswerProblem("not built", "No base.", line=2, remedy="Add FROM.")
     result = result_of("failed", problem=problem, notes=notes, diagnosis=Diagnosis("", quoted=quoted))
     first, *others = problems_of(attempt.task, attempt.session, result)
     assert first == ("The image cannot be built (line 2).", "No base.\nAdd FROM.")
-    assert [other.text for other in others] == texts
+    assert others == shown
+
+
+def test_a_remark_is_markdown_so_that_its_values_are_shown_as_code(tmp_path):
+    attempt = small_attempt(tmp_path)
+    result = result_of("failed", notes=(AnswerProblem("remark", "the image is now `web:2`"),))
+    [problem] = problems_of(attempt.task, attempt.session, result)
+    assert problem == ("A remark that costs no points. The image is now `web:2`.", "")
 
 
 def test_ignored_objects_other_than_pods_are_named_while_a_goal_fails(tmp_path):
