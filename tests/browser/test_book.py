@@ -116,7 +116,7 @@ def test_next_follows_the_evening_until_the_reader_takes_another_route(site: Sit
     expect(following).to_contain_text("Requests and limits")
     page.locator(".turn").get_by_role("link", name="A release and an outage").click()
     following.click()
-    expect(page.get_by_role("heading", level=1)).to_have_text("Your shop is open")
+    expect(page.get_by_role("heading", level=1)).to_have_text("Looking back on the evening")
 
 
 def test_a_report_draws_code_as_it_is_typed(page: Page) -> None:

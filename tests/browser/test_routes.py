@@ -41,8 +41,8 @@ def test_the_evening_ends_beside_the_learners_shop_and_leads_on_to_the_day(page:
     learner.type("; ".join(SHOP))
     learner.expect_solved()
 
-    learner.notebook.get_by_role("button", name="Next: Your shop is open").press("Enter")
-    learner.expect_notebook("Your shop is open")
+    learner.notebook.get_by_role("button", name="Next: Looking back on the evening").press("Enter")
+    learner.expect_notebook("Looking back on the evening")
     expect(learner.dock.locator(".cm-content")).to_contain_text("photo-shop:2.0")
     expect(learner.notebook.locator("span.k8s-if-built")).to_be_visible()
     expect(learner.notebook.locator("span.k8s-if-finished")).to_be_hidden()
@@ -54,7 +54,7 @@ def test_the_evening_ends_beside_the_learners_shop_and_leads_on_to_the_day(page:
     learner.notebook.get_by_role("button", name="Go on: One day").click()
     learner.expect_notebook("Namespaces and contexts")
     expect(learner.bar).to_contain_text("One day: 2 of")
-    expect(learner.show_panel().get_by_role("button", name="Your shop is open")).to_be_visible()
+    expect(learner.show_panel().get_by_role("button", name="Looking back on the evening")).to_be_visible()
 
 
 def test_continue_returns_to_the_last_work_although_earlier_tasks_are_unsolved(page: Page, course_lab: Lab) -> None:

@@ -53,10 +53,19 @@ def test_the_routes_fit_the_time_that_they_promise() -> None:
 def test_an_ending_credits_only_what_its_route_teaches(route: Route) -> None:
     *lessons, ending = OUTLINE.pages_on(route)
     assert route.built in [task for page in lessons for task in page.tasks]
-    abilities = source_of(ending.file).partition("## What you can do now")[2].partition("##")[0]
+    abilities = source_of(ending.file).partition("## What this route teaches")[2].partition("##")[0]
     files = re.findall(r"\]\((?:\.\./)?(.*?)\)", abilities)
     assert files
     assert [file for file in files if not any(page.file.endswith(file) for page in lessons)] == []
+
+
+@each_route
+def test_an_ending_speaks_of_the_learners_work_only_on_a_condition(route: Route) -> None:
+    text = source_of(OUTLINE.pages_on(route)[-1].file)
+    conditional = r'<span class="k8s-course-only k8s-if-(finished|built)">.*?</span>'
+    assert "k8s-if-finished" in text
+    claim = r"(?i)\b(you (have(?! never)|can do|began|built|wrote)|now you|your (shop|work|manifests)|ready for your)\b"
+    assert re.findall(claim, re.sub(conditional, "", text)) == []
 
 
 @pytest.mark.parametrize(

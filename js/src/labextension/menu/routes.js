@@ -67,7 +67,7 @@ export function offerRoutes(page, course) {
  * @param {Course} course
  */
 export function tickAbilities(page, course) {
-  const heading = 'h2:is([id="What-you-can-do-now"], [data-jupyter-id="What-you-can-do-now"])';
+  const heading = 'h2:is([id="What-this-route-teaches"], [data-jupyter-id="What-this-route-teaches"])';
   const finished = course.steps.filter((step) => {
     const tasks = step.tasks.filter((task) => !task.is_incident);
     return step.tasks.length > 0 && (tasks.length > 0 ? tasks : step.tasks).every(course.isSolved);
