@@ -137,9 +137,10 @@ def _put_stage_note(notebook: Any, exercises: Path) -> None:
         if line and (start := find_lesson_start(line[1], exercises)) and start.stage.commands:
             commands = "\n".join(start.stage.commands)
             origin = "The lesson has run these commands:"
-            if start.stage.files:
+            if files := list(start.stage.files):
+                subject = "the manifests are" if len(files) > 1 else f"`{files[0]}` is"
                 origin = (
-                    "In the course, the manifests are in this lesson's folder. "
+                    f"In the course, {subject} in this lesson's folder. "
                     "To start from the same state on a [real cluster](../real-cluster.ipynb), run:"
                 )
             text = f"{_STAGE_NOTE}\n\n{start.stage.about}\n\n{origin}\n\n```sh\n{commands}\n```\n\n</details>"

@@ -1,5 +1,5 @@
 stage: front-page
-about: The Deployment `web` runs two Pods of the shop. The Pod `test` runs version 2.0, and the Pod `cache` runs Redis.
+about: The Deployment `web` runs two Pods of the shop. The Pod `test` runs version 2.0, and the Pod `cache` runs a database.
 prepare:
 - kubectl run test --image=photo-shop:2.0 --labels=app=web,env=test
 - kubectl run cache --image=redis:8.0 --labels=app=cache,env=prod

@@ -1,4 +1,4 @@
-title: Closed since this morning
+title: The shop that never opened
 type: diagnosis
 variables:
   fault:
@@ -23,7 +23,7 @@ variables:
     shows: argument
     why: The program ends, because it does not know its argument. Without one, it shows the gallery.
     fix: kubectl patch deployment web --type=json -p '[{"op":"remove","path":"/spec/template/spec/containers/0/args"}]'
-task: Someone set up version $(fault.release).0 of the shop this morning, and no visitor has seen it yet. Find out why, and repair the Deployment `web`.
+task: Someone has just set up version $(fault.release).0 of the shop, and no visitor has seen it yet. Find out why, and repair the Deployment `web`.
 stage: front-page
 cluster: {nodes: 2}
 changes:

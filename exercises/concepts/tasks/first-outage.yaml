@@ -1,7 +1,7 @@
 title: Your first outage
 type: diagnosis
 task: >-
-  It is the next morning. The shop ran well with version 2.0 until Mira changed something, and now every visitor gets an error. Mira is in a
+  The shop ran well with version 2.0 until Mira changed something a moment ago. Now every visitor gets an error, and Mira is in a
   meeting. Find out what has happened, and bring the shop back.
 stage: front-page
 cluster: {nodes: 3}

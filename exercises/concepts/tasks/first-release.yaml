@@ -39,7 +39,7 @@ goals:
   hints: ["Change the tag in `web.yaml` to `2.0`, and apply the file again."]
 takeaway: >-
   The shop has its new design, and you changed only one line. Version 2.0 takes ten seconds to start, so visitors got errors during the release.
-  A later lesson prevents that with a health check.
+  A later lesson prevents that with a readiness probe.
 solution:
   files:
     web.yaml: |

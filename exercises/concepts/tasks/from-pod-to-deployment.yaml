@@ -4,7 +4,7 @@ minutes: 15
 variables:
   title: [Harbor Prints, City Lights, Desert Views]
 task: >-
-  The shop has run for months as one bare Pod, `shop`, and its manifest is lost. Replace it with a Deployment, which you write in `web.yaml`.
+  Mira has started the shop as one bare Pod, `shop`, and has kept no manifest. Replace it with a Deployment, which you write in `web.yaml`.
   Visitors must get the same page as now, so first find out how that Pod was set up.
 stage: address
 cluster: {nodes: 2}

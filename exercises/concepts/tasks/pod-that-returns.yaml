@@ -3,7 +3,7 @@ type: discovery
 variables:
   name: [trial, experiment, demo]
 task: >-
-  One visitor in three gets an error, from a broken version that Mira tried out last week. She has deleted its Pod twice, and it is
+  One visitor in three gets an error, from a broken version that Mira has just tried out. She has deleted its Pod twice, and it is
   still there.
 stage: front-page
 cluster: {nodes: 2}
@@ -29,6 +29,11 @@ panels: [Cluster+plain]
 goals:
 - goal: Every visitor sees the gallery, and the broken Pod does not return.
   feedback: A Deployment replaces its Pods for as long as it asks for any. Look at `kubectl get deployments`.
+  causes:
+  - when: [{absent: {kind: Deployment, name: web}}]
+    text: The Deployment `web` is gone, and its healthy Pods with it. The broken Pod belongs to another Deployment.
+  - when: [{absent: {kind: Service, name: web}}]
+    text: The Service `web` is gone, so the shop has no address.
   do: [{show: Visitors ask for the gallery.}]
   expect:
   - gallery: 6
@@ -55,4 +60,4 @@ wrong_answers:
 - answer: kubectl delete pods -l track=$(name)
   fails: [1]
   misconception: Deleting a Pod stops its application.
-  outcome: The Deployment `$(name)` still asks for one Pod, so it creates another from the same broken template.
+  outcome: The Deployment `$(name)` still asks for one Pod, so it creates another from the same broken image.

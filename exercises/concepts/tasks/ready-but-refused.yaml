@@ -21,7 +21,7 @@ variables:
     shows: "Port:"
     why: Visitors connect to port 80, and the Service does not have that port.
 task: >-
-  Both Pods are ready, and yet no visitor has got a page since yesterday's changes. The Deployment is as its developers want it, so repair the
+  Both Pods are ready, and yet no visitor has got a page since the latest change. The Deployment is as its developers want it, so repair the
   Service, for example with `kubectl edit service web`.
 stage: front-page
 cluster: {nodes: 2}

@@ -2,11 +2,11 @@ title: Open your photo shop
 type: milestone
 minutes: 5
 task: |
-  Your shop is a folder of files. `shop/services.yaml` describes its address, and `shop/web.yaml` is still empty. This command writes a Deployment to a file instead of creating it:
+  `shop/services.yaml` describes your shop's address, and `shop/web.yaml` is still empty. The next command is a **dry run**, so it creates nothing. `-o yaml` prints the Deployment's manifest instead, and `>` saves that in the file:
 
   `kubectl create deployment web --image=photo-shop:1.0 --dry-run=client -o yaml > shop/web.yaml`
 
-  Then `kubectl apply -f shop/` creates everything in the folder.
+  Then `kubectl apply -f shop/` applies every manifest in the folder.
 files:
   shop/web.yaml: ""
   shop/services.yaml: |
@@ -20,7 +20,7 @@ files:
       ports:
         - port: 80
           targetPort: 8080
-panels: [Shop+plain, Cluster+plain]
+panels: [Shop+plain]
 goals:
 - goal: Visitors see the gallery at `http://web.shop`.
   do: [{kubectl: {command: "exec -n default visitor -- curl -sS -m 3 http://web.shop", may_fail: true}}]
