@@ -34,6 +34,7 @@ from k8scourse.content.page_reader import cell_text, read_page
 from k8scourse.content.routes import COMPLETE, CORE, ROUTES_FILE, Route, read_routes
 from k8scourse.content.syllabus import Syllabus
 from k8scourse.host.encoding import read_text
+from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.machinery.yaml import read_documents
 from k8scourse.scenario.model import show_path
 
@@ -146,8 +147,16 @@ def _own_routes(chapters: Sequence[Chapter], syllabus: Syllabus | None) -> list[
     if syllabus and syllabus.routes:
         routes = read_routes(syllabus.routes, names, lambda key, text: syllabus.error(("routes", *key), text))
     else:
-        routes = [Route(CORE, "Core path", "", tuple(page.name for page in lessons if page.core))]
-    return [*routes, Route(COMPLETE, "Complete course", "", names)]
+        core = tuple(page.name for page in lessons if page.core)
+        routes = [Route(CORE, "Core path", "Take the main lessons of each chapter.", core)]
+    routes = [replace(route, about=route.about or _about(route, chapters)) for route in routes]
+    return [*routes, Route(COMPLETE, "Complete course", "Take every lesson, including any optional ones.", names)]
+
+
+def _about(route: Route, chapters: Sequence[Chapter]) -> str:
+    """Describe a route whose teacher has not done so."""
+    titles = [chapter.title for chapter in chapters if any(page.name in route.lessons for page in chapter.lessons)]
+    return f"Take {pluralize(len(route.lessons), 'lesson')} from: {', '.join(titles)}."
 
 
 def _with_distinct_names(pages: Sequence[Page]) -> tuple[Page, ...]:
