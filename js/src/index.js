@@ -12,4 +12,5 @@ export const explorer = withFigures(renderExplorer);
 export const view = withFigures(renderView);
 export { host } from "./host.js";
 export { renderPicture as picture } from "./picture/index.js";
+export { renderFileCard as fileCard } from "./workbench/file-card.js";
 export { renderWorkbench as workbench } from "./workbench/workbench.js";

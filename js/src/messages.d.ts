@@ -80,6 +80,7 @@ export interface Messages {
   KnownVersions: KnownVersions;
   LanguageRequests: LanguageRequests;
   Lead: Lead;
+  LessonManifests: LessonManifests;
   LessonRequests: LessonRequests;
   LinkedControl: LinkedControl;
   LoadingStep: LoadingStep;
@@ -1007,6 +1008,7 @@ export interface InitialState {
   upload_limits?: UploadLimits;
   copy?: CopyStatus;
   manifest?: ManifestStatus;
+  lesson_manifests?: LessonManifests;
   storage_key: string;
   has_terminal: boolean;
 }
@@ -1091,6 +1093,7 @@ export interface UploadLimits {
  * What a `ManifestEditor` adds to a workbench.
  */
 export interface ManifestStatus {
+  path: string;
   description: string;
   is_disabled: boolean;
   has_file: boolean;
@@ -1110,6 +1113,20 @@ export interface LinkedControl {
    * Whether the text has a value that the widget cannot show.
    */
   is_custom: boolean;
+}
+/**
+ * The `ManifestEditor`s whose files are in a lesson's workbench.
+ */
+export interface LessonManifests {
+  files: ManifestStatus[];
+  /**
+   * The path of the file that was opened last.
+   */
+  opened: string;
+  /**
+   * Increases whenever that file is to come to the front.
+   */
+  openings: number;
 }
 /**
  * What the page adds to each of the `WorkbenchRequests`.
@@ -1571,6 +1588,7 @@ export interface WidgetRequests {
   command: [CommandLine, Empty];
   bind: [PlainText, BoundText];
   play: [PlainText, TryResult];
+  open_file: [Empty, ErrorStatus];
 }
 export interface WorkbenchRequests {
   state: [Empty, null];
@@ -1638,6 +1656,7 @@ export interface WorkbenchState {
   upload_limits?: UploadLimits;
   copy?: CopyStatus;
   manifest?: ManifestStatus;
+  lesson_manifests?: LessonManifests;
 }
 export interface WorkbenchTraits {
   _bundle: string;

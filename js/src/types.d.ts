@@ -117,6 +117,8 @@ export interface EventDetails {
   unsaved: string;
   /** An experiment is won. The page adds its links to this element. */
   won: HTMLElement;
+  /** The learner asks for the workbench of the lesson's cluster. */
+  workbench: undefined;
 }
 
 /** Sends an event, and returns whether the page has handled it. */

@@ -147,7 +147,18 @@ class LinkedControl(TypedDict):
 class ManifestStatus(TypedDict):
     """What a `ManifestEditor` adds to a workbench."""
 
+    path: str
     description: str
     is_disabled: bool
     has_file: bool
     controls: Sequence[LinkedControl]
+
+
+class LessonManifests(TypedDict):
+    """The `ManifestEditor`s whose files are in a lesson's workbench."""
+
+    files: Sequence[ManifestStatus]
+    opened: str
+    """The path of the file that was opened last."""
+    openings: int
+    """Increases whenever that file is to come to the front."""

@@ -3,7 +3,7 @@
 from collections.abc import Callable
 from typing import Literal, NotRequired, TypedDict
 
-from k8scourse.messages.common import Empty, HtmlText, PlainText
+from k8scourse.messages.common import Empty, ErrorStatus, HtmlText, PlainText
 from k8scourse.messages.editor import BoundText
 from k8scourse.messages.experiment import TryResult
 from k8scourse.messages.picture import CommandLine, DetailsRequest, FocusRequest
@@ -69,3 +69,4 @@ class WidgetRequests(TypedDict, total=False):
     command: Callable[[CommandLine], Empty]
     bind: Callable[[PlainText], BoundText]
     play: Callable[[PlainText], TryResult]
+    open_file: Callable[[Empty], ErrorStatus]

@@ -4,7 +4,7 @@ from collections.abc import Callable, Sequence
 from typing import Literal, NotRequired, TypedDict
 
 from k8scourse.messages.common import Empty, ErrorStatus
-from k8scourse.messages.editor import Diagnostics, DraftRequest, FileEdit, FileText, ManifestStatus
+from k8scourse.messages.editor import Diagnostics, DraftRequest, FileEdit, FileText, LessonManifests, ManifestStatus
 from k8scourse.messages.picture import CommandLine
 from k8scourse.messages.task import ExamCard, GoalsCard, Instructions
 
@@ -127,6 +127,7 @@ class WorkbenchState(TypedDict):
     upload_limits: NotRequired[UploadLimits]
     copy: NotRequired[CopyStatus]
     manifest: NotRequired[ManifestStatus]
+    lesson_manifests: NotRequired[LessonManifests]
 
 
 class InitialState(WorkbenchState):

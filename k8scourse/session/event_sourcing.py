@@ -245,17 +245,26 @@ class Sandbox(EventSourcedSession):
         finally:
             self._release()
 
+    def add_file(self, path: str) -> None:
+        """Show another file in the editor. Like any change from outside, that becomes the new start."""
+        self.sync()
+        if path not in self._files:
+            self._start_here(path)
+
     def sync(self) -> None:
         if self._state() != self._seen:
-            self._origin = self._cluster.fork()
-            self._files = list(self.session.files.texts())
-            self._scrollback = self.session.scrollback
-            self.action_log = ActionLog()
-            self._snapshots = Snapshots()
-            self._edition = self.action_log.edition
-            self.session.forget_history(self._files)
-            self._seen = self._state()
+            self._start_here()
         super().sync()
+
+    def _start_here(self, *new_files: str) -> None:
+        self._origin = self._cluster.fork()
+        self._files = list(dict.fromkeys([*self.session.files.texts(), *new_files]))
+        self._scrollback = self.session.scrollback
+        self.action_log = ActionLog()
+        self._snapshots = Snapshots()
+        self._edition = self.action_log.edition
+        self.session.forget_history(self._files)
+        self._seen = self._state()
 
     def _replay(self) -> None:
         super()._replay()

@@ -1,10 +1,11 @@
-"""A session about one manifest, which is either a file or a text in memory."""
+"""A session with manifests, each of which is either a file or a text in memory."""
 
 from __future__ import annotations
 
+import hashlib
 import posixpath
 import shlex
-from collections.abc import Sequence
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from pathlib import PurePosixPath
 from typing import TYPE_CHECKING
@@ -25,86 +26,143 @@ TEXT_NAME = "manifest.yaml"
 """What the terminal calls a manifest that has no file."""
 
 
-class ManifestSandbox(Sandbox):
-    """A sandbox with a shell of its own, which notes each time that its manifest is applied.
+class ManifestFile:
+    """A file that an editor is about.
+
+    Attributes:
+        sandbox: The session that has the file.
+        name: The file's path in that session's shell.
+        is_manifest: Whether it is a manifest, whatever its name and its folder suggest.
+        results: What each command that applied the file has printed. The reader removes them.
+    """
+
+    def __init__(self, sandbox: ManifestSandbox, name: str, *, is_manifest: bool) -> None:
+        self.sandbox = sandbox
+        self.name = name
+        self.is_manifest = is_manifest or posixpath.splitext(name)[1] == ".json"
+        self.results: list[Output] = []
+
+    @property
+    def text(self) -> str:
+        """The manifest, as it is saved."""
+        return self.sandbox.session.files.texts().get(self.name, "")
+
+    def set_text(self, text: str) -> None:
+        """Save the manifest. Raises ValueError if it is too large, and OSError."""
+        _check_size(text)
+        self.sandbox.write(self.name, text)
+
+
+def open_alone(cluster: Cluster, path: str | None, text: str | None) -> ManifestFile:
+    """Return a manifest in a sandbox with a shell of its own.
 
     Args:
         cluster: The cluster.
         path: The manifest's file. With None, the manifest and all that the shell writes stay in memory.
         text: The text to start with, unless the file exists.
 
-    Attributes:
-        name: The manifest's path in the shell.
-        results: What each command that applied the manifest has printed. The reader removes them.
-
     Raises:
         ValueError: If the file or the text cannot be edited.
+    """
+    if path is None:
+        _check_size(text or "")
+        name = TEXT_NAME
+        workspace = MemoryWorkspace({TEXT_NAME: text or ""}, base=FolderWorkspace(cluster.workspace, "."))
+    else:
+        _prepare_file(cluster.workspace, path, text)
+        workspace, name = _folder_with(cluster.workspace, path)
+    file = ManifestFile(ManifestSandbox(cluster, [name], workspace), name, is_manifest=path is None)
+    file.sandbox.show(file)
+    return file
+
+
+def open_in(sandbox: ManifestSandbox, path: str | None, text: str | None) -> ManifestFile:
+    """Return a manifest for a sandbox that uses the cluster's shell. The arguments are those of `open_alone`.
+
+    That shell can apply only files, so a text without a path gets one. The name depends on the text alone, so that the
+    same cell finds its edits again, and no other cell does.
+    """
+    workspace = sandbox.cluster.workspace
+    location = path or f"manifest-{hashlib.sha256((text or '').encode()).hexdigest()[:6]}.yaml"
+    _prepare_file(workspace, location, text)
+    name = posixpath.relpath(workspace.absolute(location), workspace.absolute("."))
+    return ManifestFile(sandbox, name, is_manifest=path is None)
+
+
+class ManifestSandbox(Sandbox):
+    """A sandbox that notes each time that one of its manifests is applied.
+
+    Args:
+        cluster: The cluster.
+        files: The paths of the files to show in the editor.
+        workspace: The files of a new shell. By default, the sandbox uses the cluster's own shell.
     """
 
     session: _ManifestSession
 
-    def __init__(self, cluster: Cluster, path: str | None, text: str | None) -> None:
-        self.results: list[Output] = []
+    def __init__(self, cluster: Cluster, files: Sequence[str] = (), workspace: Workspace | None = None) -> None:
+        self._workspace = workspace
+        self._manifests: dict[str, ManifestFile] = {}
         self._printed = ""
-        _check_size(text or "")
-        if path is None:
-            self.name = TEXT_NAME
-            self._workspace = MemoryWorkspace({TEXT_NAME: text or ""}, base=FolderWorkspace(cluster.workspace, "."))
-        else:
-            _prepare_file(cluster.workspace, path, text)
-            self._workspace, self.name = _folder_with(cluster.workspace, path)
-        self._is_manifest = path is None or posixpath.splitext(path)[1] == ".json"
-        super().__init__(cluster, [self.name])
+        super().__init__(cluster, files)
 
-    @property
-    def text(self) -> str:
-        """The manifest, as it is saved."""
-        return self.session.files.texts().get(self.name, "")
-
-    def set_text(self, text: str) -> None:
-        """Save the manifest. Raises ValueError if it is too large, and OSError."""
-        _check_size(text)
-        self.write(self.name, text)
+    def show(self, file: ManifestFile) -> None:
+        """List a file in the editor. It gets the results of its Apply, in place of an earlier one with its name."""
+        self._manifests[file.name] = file
+        self.add_file(file.name)
 
     def do(self, action: Action) -> str:
         self.sync()
         session = self.session
-        submissions = session.submissions
+        session.submitted = ()
         if session.terminal.idle:
             self._printed = ""
         output = super().do(action)
         self._printed = (self._printed + STYLE.sub("", output))[-MAX_TEXT_SIZE:]
-        if session.submissions > submissions:
-            self.results.append(replace(session.last_result, terminal=self._printed))
+        for file in session.submitted:
+            file.results.append(replace(session.last_result, terminal=self._printed))
         return output
 
     def _create_session(self) -> Session:
-        return _ManifestSession(self._cluster, self._files, self._workspace, is_manifest=self._is_manifest)
+        session = _ManifestSession(self._cluster, self._files, self._workspace, self._manifests)
+        if self._workspace is None:
+            session.terminal.count_steps = lambda: self._cluster.view.steps
+        return session
 
 
 class _ManifestSession(Session):
-    """Counts the commands that submit the first file. *is_manifest* overrules what its name and its folder suggest."""
+    """Knows which of the *manifests* its last command has submitted, and with which result."""
 
-    def __init__(self, cluster: Cluster, files: Sequence[str], workspace: Workspace, *, is_manifest: bool) -> None:
+    def __init__(
+        self, cluster: Cluster, files: Sequence[str], workspace: Workspace | None, manifests: Mapping[str, ManifestFile]
+    ) -> None:
         super().__init__(cluster, files, cluster.terminal(workspace=workspace), workspace)
-        self._name = files[0]
-        self._is_manifest = is_manifest
-        self.submissions = 0
+        self._manifests = manifests
+        self.submitted: Sequence[ManifestFile] = ()
         self.last_result = Output()
 
+    def apply(self, action: Action) -> str:
+        if action.kind == "line" and self._command is None:
+            # Cells use the cluster's shell too, and what they have run is no part of this command.
+            self._take_processes()
+            self.terminal.take_result()
+        return super().apply(action)
+
     def file_command(self, path: str) -> tuple[FileUse, str]:
-        if self._is_manifest and path == self._name:
+        if self._is_declared(path):
             return FileUse.APPLY, shlex.join(["kubectl", "apply", "-f", self.relative_path(path)])
         return super().file_command(path)
 
     def is_manifest(self, path: str) -> bool:
-        return (self._is_manifest and path == self._name) or super().is_manifest(path)
+        return self._is_declared(path) or super().is_manifest(path)
+
+    def _is_declared(self, path: str) -> bool:
+        return path in self._manifests and self._manifests[path].is_manifest
 
     def _finish_command(self, command: Step, processes: Sequence[ProcessRecord]) -> str:
         self.last_result = replace(self.terminal.take_result(), stdout=self.terminal.take_stdout())
-        path = self.shell_path(self._name)
-        if any((process.submits or process.runs) and path in process.files for process in processes):
-            self.submissions += 1
+        paths = {path for process in processes if process.submits or process.runs for path in process.files}
+        self.submitted = [file for name, file in self._manifests.items() if self.shell_path(name) in paths]
         return ""
 
 
@@ -115,6 +173,7 @@ def _check_size(text: str) -> None:
 
 def _prepare_file(workspace: Workspace, path: str, text: str | None) -> None:
     """Check that an existing file can be edited, or create a missing one with *text*."""
+    _check_size(text or "")
     try:
         if workspace.kind(path):
             _check_size(workspace.read_text(path))

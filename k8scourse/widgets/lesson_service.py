@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 from functools import cached_property
-from typing import TYPE_CHECKING, Any
+from typing import TYPE_CHECKING, Any, cast
 
 from IPython.core.error import UsageError
 
@@ -49,6 +49,8 @@ from k8scourse.widgets.requests import REQUEST_LOCK
 
 if TYPE_CHECKING:
     from k8scourse.widgets.experiment import ExperimentWidget
+    from k8scourse.widgets.lesson_editors import LessonEditors
+    from k8scourse.widgets.lesson_workbench import LessonWorkbench
     from k8scourse.widgets.workbench import BaseWorkbench
 
 COMM_TARGET = "k8scourse.lesson"
@@ -62,6 +64,8 @@ class LessonService:
         self._course = course
         self._lesson: ClusterMagics = ipython.magics_manager.registry[ClusterMagics.__name__]
         self._workbenches: dict[str, BaseWorkbench] = {}
+        self._editors: LessonEditors | None = None
+        self._has_cluster_dock = False
         self._shown_experiment: ExperimentWidget | None = None
         self._cells = CellHistory()
         self._notebook: str | None = None
@@ -69,6 +73,7 @@ class LessonService:
         self._counted_lines: tuple[ActionLog | None, int] = None, 0
         self._cell_runs: list[tuple[ActionLog, int, str]] = []
         ipython.events.register("pre_run_cell", self._record_cell_run)
+        ipython.events.register("pre_run_cell", self._leave_editor)
         ipython.events.register("post_run_cell", self._follow_cell)
 
     def connect(self, channel: Any, _message: object) -> None:
@@ -120,10 +125,9 @@ class LessonService:
         """
         from k8scourse.course.sandbox.sandbox_copy import SavedCopy
         from k8scourse.course.sandbox.saved_sandbox import open_sandbox
-        from k8scourse.session.event_sourcing import Sandbox
+        from k8scourse.widgets.lesson_workbench import LessonWorkbench
         from k8scourse.widgets.sandbox_workbench import SandboxWorkbench
         from k8scourse.widgets.task_workbench import TaskWorkbench
-        from k8scourse.widgets.workbench import LessonWorkbench
 
         name = self._course.select(target) if target.strip() else ""
         previous = self._workbenches.get(name)
@@ -138,12 +142,23 @@ class LessonService:
             workbench = SandboxWorkbench(open_sandbox(), SavedCopy())
         else:
             lesson = self._lesson
-            model = current.model if current else Sandbox(lesson.require_cluster(), [])
-            workbench = LessonWorkbench(model, lesson.panels, hides_causes=lesson.hides_causes)
+            workbench = LessonWorkbench(self._current_editors(), lesson.panels, hides_causes=lesson.hides_causes)
         if previous is not None:
             previous.close()
         self._workbenches[name] = workbench
         return workbench
+
+    def editors_of(self, cluster: Cluster) -> LessonEditors | None:
+        """Return where a `ManifestEditor` on *cluster* opens its file, or None if the page has no workbench for it."""
+        is_lessons = cluster is self._lesson.find_cluster() and isinstance(cluster.workspace, LessonFolder)
+        return self._current_editors() if is_lessons and self._has_cluster_dock and self.has_docks else None
+
+    def _current_editors(self) -> LessonEditors:
+        from k8scourse.widgets.lesson_editors import LessonEditors
+
+        if self._editors is None or not self._editors.is_current:
+            self._editors = LessonEditors(self._lesson.require_cluster(), self._lesson.find_cluster)
+        return self._editors
 
     def experiment(self, line: str, edit: ExperimentEdit | None = None) -> ExperimentWidget:
         """Return a new widget for "chapter/slug", which a setting such as 2,0 may follow. Raises UsageError.
@@ -164,9 +179,9 @@ class LessonService:
             raise UsageError(str(error)) from None
 
     @property
-    def _lesson_workbench(self) -> BaseWorkbench | None:
+    def _lesson_workbench(self) -> LessonWorkbench | None:
         """The workbench of the lesson's present cluster, if it has one."""
-        workbench = self._workbenches.get("")
+        workbench = cast("LessonWorkbench | None", self._workbenches.get(""))
         return workbench if workbench is not None and workbench.cluster is self._lesson.find_cluster() else None
 
     def _after_terminal(self, source: str) -> tuple[ActionLog, int, str]:
@@ -182,6 +197,11 @@ class LessonService:
         elif cell.uses_cluster:
             self._cell_runs.append(self._after_terminal(cell.source))
 
+    def _leave_editor(self, _info: object) -> None:
+        if (workbench := self._lesson_workbench) is not None:
+            with workbench.cluster.view.lock:
+                workbench.leave_editor()
+
     def _follow_cell(self, result: Any) -> None:
         """Record a cell that has run, and play it by itself and at once, even if others are already waiting."""
         if result is not None and result.info is not None:
@@ -196,6 +216,7 @@ class LessonService:
     def _open(self, request: OpenRequest) -> Opened:
         """Take a page into use. Its lesson starts, unless it is already running here."""
         self._client = request["client"]
+        self._has_cluster_dock = bool(request.get("lesson"))
         is_new = request["notebook"] != self._notebook
         if is_new:
             self._notebook = request["notebook"]
@@ -296,7 +317,7 @@ class LessonService:
 
     def _warm_up(self, request: WarmUpRequest) -> Empty:
         """Prepare a kernel while the learner reads. A spare one also gets the arguments of its notebook's `%lesson`."""
-        for module in ("sandbox_workbench", "task_workbench", "live_picture", "experiment"):
+        for module in ("lesson_workbench", "sandbox_workbench", "task_workbench", "live_picture", "experiment"):
             import_without_gc(f"k8scourse.widgets.{module}")
         # This loads what a lesson's first commands need.
         cluster = Cluster.from_config({"nodes": 1})

@@ -5,22 +5,30 @@ from __future__ import annotations
 import os
 import re
 from collections.abc import Callable, Mapping, Sequence
+from contextlib import nullcontext
 from pathlib import Path
 from textwrap import dedent
 from typing import Any, Unpack, cast
 
 import traitlets
+from IPython.core.getipython import get_ipython
 from ipywidgets import CallbackDispatcher, ValueWidget, Widget
 
 from k8scourse.api import Cluster
 from k8scourse.course.experiments.controls import Control
+from k8scourse.course.working_folder.lesson_folder import LessonFolder
 from k8scourse.kube.kubectl.output import Output
 from k8scourse.kube.machinery.text import pluralize
+from k8scourse.messages.common import Empty, ErrorStatus
+from k8scourse.messages.editor import ManifestStatus
+from k8scourse.messages.widget import WidgetRequests
 from k8scourse.messages.workbench import KnownVersions, TerminalOutput, Versions, WorkbenchFile, WorkbenchState
-from k8scourse.session.manifest import ManifestSandbox
+from k8scourse.session.manifest import TEXT_NAME, ManifestFile, open_alone, open_in
+from k8scourse.views.drawing.markup import element
 from k8scourse.widgets.arguments import WidgetOptions, checked
-from k8scourse.widgets.base import call_safely
+from k8scourse.widgets.base import Handlers, call_safely
 from k8scourse.widgets.field_links import ControlLink, FieldLink, Link
+from k8scourse.widgets.lesson_editors import EditorTab, LessonEditors
 from k8scourse.widgets.panels import PANELS_FOR_KIND, find_panels
 from k8scourse.widgets.workbench import ClusterWorkbench
 
@@ -48,11 +56,15 @@ class ManifestEditor(ClusterWorkbench, ValueWidget):
     Only Apply changes the cluster. As with a `Textarea`, the text is the trait `value`, so `observe`, `link` and
     `interact` work; `jslink` does not. `bind` lets another widget edit a field, and `on_apply` reacts to Apply.
 
+    On the cluster of a lesson that has its workbench beside it, the file opens there, and the cell shows only a button.
+    The manifest is then always a file in the lesson's folder, and `disabled` does not lock the lesson's terminal.
+
     Args:
         cluster: The cluster to apply the manifest to.
         manifest: YAML text, or the path of a file. Text stays in this editor: nothing is written to your folder, and
             running the cell again starts over. A file is saved as you type; the first edit creates a missing one.
         path: The file, if *manifest* is text. That text is then used only if the file is missing, and by Revert.
+            In a lesson's folder, it also replaces a file that the learner has not edited.
         value: The text, under the name that other widgets use. It is taken exactly, with its indentation.
         panels: The titles of the pictures, such as `["Storage", "Cluster"]`. By default, they fit the file's kinds.
         controls: What to show above the text. Each is a widget with its field, as in `(IntSlider(), "spec.replicas")`,
@@ -87,6 +99,7 @@ class ManifestEditor(ClusterWorkbench, ValueWidget):
     description = traitlets.Unicode(help="A heading.")
     disabled = traitlets.Bool(help="Whether only Python can edit and apply the manifest.")
     result = traitlets.Instance(Output, allow_none=True, read_only=True, help="What the last Apply printed.")
+    _lesson: LessonEditors | None = None
 
     @checked
     def __init__(
@@ -104,10 +117,10 @@ class ManifestEditor(ClusterWorkbench, ValueWidget):
     ) -> None:
         self._links: list[Link] = []
         self._path, self._given_text = _source(manifest, path, value)
-        pictures = find_panels(panels)
-        self._manifest = ManifestSandbox(cluster, self._path, self._given_text)
-        if self._path and self._given_text not in (None, self.value):
-            self._manifest.notices.append(f"Continuing with {self._path}. Revert restores the text from your code.")
+        find_panels(panels)  # A wrong title must not leave a file behind.
+        self._lesson = _lesson_editors(cluster)
+        self._manifest = self._open_manifest(cluster)
+        self._tab = EditorTab(self._manifest, self._given_text, panels or _fitting_panels(self.value), self._status)
         self._apply_callbacks = CallbackDispatcher()
         self._announce()
         self.description = description
@@ -118,15 +131,21 @@ class ManifestEditor(ClusterWorkbench, ValueWidget):
             )
         self._shown_links = tuple(self._links)
         self._drawn_revision = self._revision
-        super().__init__(self._manifest, pictures or find_panels(_fitting_panels(self.value)), **options)
+        if self._lesson:
+            self._renderer = "fileCard"
+        super().__init__(self._manifest.sandbox, {} if self._lesson else find_panels(self._tab.panel_names), **options)
+        if self._lesson:
+            self._lesson.open(self._tab)
 
     def __repr__(self) -> str:
-        return f"<ManifestEditor {self._manifest.name}, {pluralize(len(self.value.splitlines()), 'line')}>"
+        # The stored output of a lesson is compared with that of a run without its workbench.
+        name = self._manifest.name if self._path else TEXT_NAME
+        return f"<ManifestEditor {name}, {pluralize(len(self.value.splitlines()), 'line')}>"
 
     @property
     def path(self) -> str | None:
         """The file in which the text is saved, or None."""
-        return self._path
+        return self._path or (self._manifest.name if self._lesson else None)
 
     @property
     def controls(self) -> tuple[Widget, ...]:
@@ -181,6 +200,10 @@ class ManifestEditor(ClusterWorkbench, ValueWidget):
                 raise ValueError(f"`path` must name a manifest, such as web.yaml, to be applied, got {self._path!r}")
             if not self.model.session.terminal.idle:
                 raise RuntimeError("a command is still running in the editor's terminal; end it, and apply again")
+            if self._lesson:
+                if self._lesson.by_path.get(self._manifest.name) is not self._tab:
+                    self._lesson.open(self._tab)
+                self._lesson.is_previewed = False
             printed = self.model.run(command)
             # Only a command that has submitted the file has a result, whose two streams are apart.
             output = self._manifest.results[-1] if self._manifest.results else printed
@@ -199,7 +222,8 @@ class ManifestEditor(ClusterWorkbench, ValueWidget):
         self._apply_callbacks.register_callback(callback, remove=remove)
 
     def state(self) -> object:
-        return self.value, self._revision
+        # A lesson's terminal applies the file without this widget, and two results can be equal.
+        return self.value, self._revision, object() if self._manifest.results else None
 
     def refresh(self) -> None:
         call_safely(self._announce)  # Something else may have written the file.
@@ -209,13 +233,16 @@ class ManifestEditor(ClusterWorkbench, ValueWidget):
 
     def describe_state(self, known: Versions) -> WorkbenchState:
         state = super().describe_state(known)
-        state["manifest"] = {
-            "description": self.description,
-            "is_disabled": self.disabled,
-            "has_file": self._path is not None,
-            "controls": [link.describe() for link in self._shown_links if link.widget.comm],
-        }
+        state["manifest"] = self._status()
         return state
+
+    def static_html(self) -> str:
+        if self._lesson:
+            return element("div", element("pre", element("code", self.value)), class_="k8s-still-workbench")
+        return super().static_html()
+
+    def message_handlers(self) -> Handlers:
+        return WidgetRequests(open_file=self._reopen) if self._lesson else super().message_handlers()
 
     def close(self) -> None:
         """Remove the editor from the page, and unlink its widgets."""
@@ -223,7 +250,43 @@ class ManifestEditor(ClusterWorkbench, ValueWidget):
             link.unlink()
             if isinstance(link, ControlLink):
                 link.widget.close()
+        if self._lesson and hasattr(self, "_tab"):
+            self._lesson.remove(self._tab)
         super().close()
+
+    def _repr_mimebundle_(self, **options: Any) -> Any:
+        if self._lesson and self.comm:
+            self._lesson.open(self._tab)
+        return super()._repr_mimebundle_(**options)
+
+    def _open_manifest(self, cluster: Cluster) -> ManifestFile:
+        folder = cluster.workspace if isinstance(cluster.workspace, LessonFolder) else None
+        path, text = self._path, self._given_text
+        with folder.running_cell() if folder else nullcontext():
+            file = open_in(self._lesson.model, path, text) if self._lesson else open_alone(cluster, path, text)
+            # As with `%%manifest`, what a cell has written gives way to the new text. Only a learner's edits stay.
+            if folder and path and text is not None and not folder.is_edited(path):
+                folder.write_text(path, text)
+        file.sandbox.add_file(file.name)
+        if text not in (None, file.text) and (path or self._lesson):
+            name = path or file.name
+            file.sandbox.notices.append(f"Continuing with {name}. Revert restores the text from your code.")
+        return file
+
+    def _reopen(self, _request: Empty) -> ErrorStatus:
+        if not (self._lesson and self._lesson.is_current):
+            return {"error": "The lesson has a new cluster. Run this cell again."}
+        self._lesson.open(self._tab)
+        return {"error": ""}
+
+    def _status(self) -> ManifestStatus:
+        return {
+            "path": self._manifest.name,
+            "description": self.description,
+            "is_disabled": self.disabled,
+            "has_file": self.path is not None,
+            "controls": [link.describe() for link in self._shown_links if link.widget.comm],
+        }
 
     def _assign(self, text: str) -> None:
         with self.cluster.view.lock:
@@ -246,6 +309,8 @@ class ManifestEditor(ClusterWorkbench, ValueWidget):
     @traitlets.observe("description", "disabled")
     def _update_views(self, _change: object = None) -> None:
         self._revision += 1
+        if self._lesson:
+            self._lesson.on_change()
 
     def _respond(
         self, handler: Callable[[object], TerminalOutput | None], message: KnownVersions
@@ -257,12 +322,19 @@ class ManifestEditor(ClusterWorkbench, ValueWidget):
 
     def _files(self) -> list[WorkbenchFile]:
         files = super()._files()
-        if self._given_text is not None:
+        if self._given_text is not None and not self._lesson:
             files[0]["original"] = self._given_text
         return files
 
     def _edited_file(self) -> tuple[str, str] | None:
         return super()._edited_file() or (self._manifest.name, self.value)
+
+
+def _lesson_editors(cluster: Cluster) -> LessonEditors | None:
+    """Return the editors of the lesson whose workbench shows *cluster*, or None."""
+    shell: Any = get_ipython()
+    magics = shell and shell.magics_manager.registry.get("WorkbenchMagics")
+    return magics.service.editors_of(cluster) if magics else None
 
 
 def _source(

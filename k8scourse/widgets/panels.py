@@ -126,6 +126,11 @@ class PanelTabs:
         return self._impact_card or (self._card if self._card_title else self.widget)
 
     @property
+    def selected(self) -> str:
+        """The title of the selected picture."""
+        return self._selected
+
+    @property
     def live(self) -> LivePicture | None:
         """The selected picture, if it plays frames."""
         return self.widget if isinstance(self.widget, LivePicture) else None
@@ -178,6 +183,13 @@ class PanelTabs:
             self._selected = title
             self.close()
         self.update_preview(cluster)
+
+    def replace(self, panels: Mapping[str, Panel], selected: str) -> None:
+        """Offer other pictures, and select one of them. The next `update` draws it."""
+        if panels[selected] != self._panels[self._selected]:
+            self.close()
+        self._panels = panels
+        self._selected = selected
 
     def update(self, cluster: Cluster) -> None:
         """Draw the present state and the preview. A forecast takes longer, and follows with the next call."""

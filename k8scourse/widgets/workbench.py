@@ -397,18 +397,6 @@ class ClusterWorkbench(BaseWorkbench):
         return is_at_rest(self.model.session.actions)
 
 
-class LessonWorkbench(ClusterWorkbench):
-    """The workbench of a lesson's cluster, with the pictures that have these *titles*."""
-
-    def __init__(self, model: EventSourcedSession, titles: Sequence[str], *, hides_causes: bool) -> None:
-        pictures = find_panels(titles or ("Cluster",), hides_causes=hides_causes)
-        super().__init__(model, pictures, hides_causes=hides_causes)
-        self._still_of = None  # It is in no cell's output, so its `html` can stay as it is.
-
-    def __repr__(self) -> str:
-        return "<Workbench>"
-
-
 class Workbench(ClusterWorkbench):
     """An editor, a terminal and a live picture for a cluster of your own. Use `%task` for a task with goals.
 

@@ -376,6 +376,11 @@ function listen(course, navigator) {
     if (step) void navigator.open(step.path);
   });
   on("next", (lesson, { task }) => navigator.next(lesson, task));
+  on("workbench", ({ docks }) => {
+    docks.reader.hold(); // A task's card may be in view, and must not take the workbench's place again.
+    docks.openCluster();
+    docks.focus();
+  });
   on("retake", (lesson, { task }) => lesson.docks.startTask(task));
   const topicsLink = `a[href$="${TOPICS_FRAGMENT}"]`;
   /** @param {MouseEvent} event */

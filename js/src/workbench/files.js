@@ -103,7 +103,9 @@ export class FileEditor {
   /** @type {WorkbenchFile[]} */
   #files = [];
   #readOnly = new Compartment();
-  #marksReplacements = false;
+  /** Whether the files that are opened from now on highlight the lines that a control or a command has changed. */
+  marksReplacements = false;
+  onSelect = () => {};
 
   /**
    * @param {object} options `run(command)` uses the terminal, and `reveal()` brings the editor into view.
@@ -145,6 +147,11 @@ export class FileEditor {
   /** Whether the next preview is about to be requested, which other work should not delay. */
   get isTyping() {
     return Date.now() - this.#lastEditTime < 2 * DEBOUNCE_MS;
+  }
+
+  /** The path of the file that is shown, unless a command has opened it. */
+  get selectedPath() {
+    return this.#active === this.#modal ? undefined : this.#active?.path;
   }
 
   /** Why an edit could not be written, or "". */
@@ -203,7 +210,7 @@ export class FileEditor {
   arrangeForManifest(controls) {
     this.secondary.after(this.primary);
     this.body.before(controls);
-    this.#marksReplacements = true;
+    this.marksReplacements = true;
   }
 
   /** @param {boolean} isDisabled */
@@ -212,7 +219,7 @@ export class FileEditor {
     this.primary.disabled = isDisabled;
     this.secondary.disabled = isDisabled;
     const effects = this.#readOnly.reconfigure(EditorState.readOnly.of(isDisabled));
-    for (const { view } of this.#tabs.values()) view.dispatch({ effects });
+    for (const tab of [...this.#tabs.values(), this.#modal]) tab?.view.dispatch({ effects });
   }
 
   /** Sends pending changes, so that the next request sees them. */
@@ -239,7 +246,7 @@ export class FileEditor {
     const annotations = Transaction.userEvent.of("replace");
     const changes = difference(view.state.doc.toString(), view.state.toText(text).toString());
     view.dispatch({ changes, annotations });
-    if (this.#marksReplacements && !view.hasFocus) scrollTo(view, changes.from);
+    if (this.marksReplacements && !view.hasFocus) scrollTo(view, changes.from);
   }
 
   /**
@@ -264,6 +271,20 @@ export class FileEditor {
     this.#close(tab);
     this.#select((previous && this.#tabs.get(previous.path)) ?? this.#tabs.values().next().value);
     return result;
+  }
+
+  /**
+   * Unfolds the editor with a file. A file that a command has opened stays in front.
+   * @param {string} path
+   * @param {boolean} takesFocus
+   */
+  show(path, takesFocus) {
+    const tab = this.#tabs.get(path);
+    if (!tab) return;
+    this.dom.classList.remove("k8s-wb-folded");
+    if (this.#modal) return;
+    this.#select(tab);
+    if (takesFocus) tab.view.focus();
   }
 
   /**
@@ -353,8 +374,8 @@ export class FileEditor {
         file.is_vi ? vim({ status: true }) : [],
         editorSetup(`File ${file.path}`, language, onChange, () => this.#submit()),
         LANGUAGES[language],
-        this.#readOnly.of([]),
-        this.#marksReplacements ? replacedLines : [],
+        this.#readOnly.of(EditorState.readOnly.of(this.primary.disabled)),
+        this.marksReplacements ? replacedLines : [],
         file.is_object ? folding : [],
         assistance(
           (kind, request) => this.connection.ask(kind, withFields(request, { path: file.path })),
@@ -406,6 +427,7 @@ export class FileEditor {
     this.command.textContent = tab.command ?? "";
     this.primary.hidden = !isModal && !tab.command;
     this.#showStatus();
+    this.onSelect();
   }
 
   #showPicker() {

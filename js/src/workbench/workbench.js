@@ -10,6 +10,7 @@ import { ClusterMenu } from "./cluster-menu.js";
 import { Connection } from "./connection.js";
 import { FileEditor } from "./files.js";
 import { splitter } from "./layout.js";
+import { LessonManifests } from "./lesson-manifests.js";
 import { LinkedControls } from "./linked-controls.js";
 import { clockOf, taskInFrame } from "./moment.js";
 import { PanelPane } from "./panels.js";
@@ -175,6 +176,12 @@ class Workbench {
       this.editor.arrangeForManifest(this.controls.dom);
       root.classList.add("k8s-wb-manifest");
       root.prepend(this.#heading);
+    } else if (isLesson) {
+      this.manifests = new LessonManifests(this.editor, {
+        manager: model.widget_manager,
+        mayTakeFocus: () => root.contains(document.activeElement) && !this.terminal.isTyping,
+        onHide: () => this.menu.opener.focus(),
+      });
     }
     this.#show(initial);
     const askForState = newestOnly(
@@ -199,7 +206,8 @@ class Workbench {
     this.editorObserver.disconnect();
     this.background.dispose();
     this.connection.close();
-    for (const part of [this.editor, this.terminal, this.panels, this.task, this.controls]) part?.dispose();
+    for (const part of [this.editor, this.terminal, this.panels, this.task, this.controls, this.manifests])
+      part?.dispose();
   }
 
   get #isWide() {
@@ -306,6 +314,7 @@ class Workbench {
     if (state.copy) this.#showCopy(state.copy, before?.copy, state.files);
     if (state.files) this.editor.update(state.files);
     if (state.manifest) this.#showManifest(state.manifest);
+    this.manifests?.update(state.lesson_manifests);
     if (state.screen) this.terminal.reset(state);
     else this.terminal.count(state.terminal);
     if (state.answer) this.#writeAnswer(state.answer);

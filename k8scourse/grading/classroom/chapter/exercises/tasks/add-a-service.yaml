@@ -17,7 +17,7 @@ goals:
     expect:
       - output: {contains: Welcome to nginx}
     hints:
-      - The lesson did this for `web`.
+      - The lesson did this for `web`. These Pods have the label `app=api`.
       - Run `kubectl expose deployment api --port=80`.
 takeaway: The name `api` now leads to both Pods, and stays the same when they are replaced.
 solution: kubectl expose deployment api --port=80
