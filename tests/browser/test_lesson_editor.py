@@ -58,6 +58,7 @@ def test_the_editor_opens_in_the_lessons_workbench_and_keeps_its_edits(page: Pag
 
         page.evaluate("jupyterapp.shell.widgets('main').find(({ context }) => context).context.save()")
         page.reload()
+        learner.expect_cluster("Give the API an address")  # A reload returns to the open task.
         reopen.click()
         expect(choice).to_have_attribute("aria-pressed", "true")
         learner.dock.get_by_role("button", name="Revert").click()
