@@ -35,6 +35,8 @@ def test_the_routes_of_the_example_have_all_that_they_need(tmp_path: Path) -> No
         outline = course_outline()
     assert [route.name for route in outline.routes] == ["taste", "access", "complete"]
     assert list(prerequisite_warnings(outline)) == []
+    assert outline.routes[0].about == "Take 2 lessons from: Core concepts."
+    assert all(route.about for route in outline.routes)
 
 
 def test_every_built_in_chapter_is_named() -> None:
