@@ -1,10 +1,13 @@
-"""Draws an `Impact`: a timeline for each harmed workload, and below them the connections and permissions."""
+"""Draws an `Impact`: a timeline for each workload that is harmed or recovers, and then the other changes."""
 
 from __future__ import annotations
 
+from collections.abc import Sequence
+
 from k8scourse.analysis.display import render_html
 from k8scourse.analysis.what_if import report
-from k8scourse.analysis.what_if.impact import Harm, Impact
+from k8scourse.analysis.what_if.impact import Harm, Impact, Recovery
+from k8scourse.analysis.what_if.timeline import Span
 from k8scourse.views.drawing.markup import (
     UNKNOWN_GLYPH,
     Child,
@@ -38,6 +41,7 @@ def impact_html(impact: Impact) -> Html:
         [element("p", prose(text)) for text in (str(impact.unknown or ""), *impact.failure.splitlines()) if text],
         _timelines(impact, groups[:_MAX_SHOWN_CAUSES]) if groups else None,
         more,
+        _recoveries(impact) if impact.recoveries else None,
         map(section_html, report.sections(impact)),
         muted_paragraph(report.closing(impact)),
         style="impact",
@@ -58,34 +62,65 @@ def _glyph(impact: Impact) -> Glyph:
     return Glyph("check", "good") if impact else Glyph("triangle", "warn")
 
 
-def _timelines(impact: Impact, groups: list[list[Harm]]) -> Html:
+def _axis_length(impact: Impact) -> int:
     # The quiet time at the end would make a short outage invisible.
     moments = [time for harm in impact.harms for span in harm.spans for time in span[:2] if time < impact.seconds]
-    length = min(impact.seconds, (int(max(moments, default=0) * _AXIS_MARGIN) // 60 + 1) * 60) or 1
+    moments += [recovery.seconds for recovery in impact.recoveries]
+    return min(impact.seconds, (int(max(moments, default=0) * _AXIS_MARGIN) // 60 + 1) * 60) or 1
+
+
+def _headers(title: str, length: int) -> list[Html]:
     axis = element("div", element("span", "now"), element("span", report.duration(length)), class_="k8s-impact-axis")
-    headers = [
-        element("th", "Workload", scope="col"),
+    return [
+        element("th", title, scope="col"),
         element("th", axis, aria_hidden="true"),
         element("th", "Effect", scope="col"),
     ]
+
+
+def _timelines(impact: Impact, groups: list[list[Harm]]) -> Html:
+    length = _axis_length(impact)
     bodies = []
     for harms in groups:
         text = report.cause_text(harms[0].cause, len(harms))
         cause = element("tr", element("td", prose(text), colspan=3, class_="k8s-impact-cause"))
         bodies.append(element("tbody", [_row(impact, harm, length) for harm in harms], cause))
-    return groups_table(headers, bodies, caption="The affected workloads, each group with its cause")
+    return groups_table(
+        _headers("Workload", length), bodies, caption="The affected workloads, each group with its cause"
+    )
+
+
+def _recoveries(impact: Impact) -> Html:
+    length = _axis_length(impact)
+    body = element("tbody", [_recovery_row(recovery, length) for recovery in impact.recoveries])
+    return groups_table(_headers(report.RECOVERIES, length), [body], caption="The workloads that recover or improve")
 
 
 def _row(impact: Impact, harm: Harm, length: int) -> Html:
-    parts: list[Child] = []
-    for start, end, serving in harm.spans:
-        place = f"left:{100 * start / length:.1f}%;width:{100 * (min(end, length) - start) / length:.1f}%"
-        parts.append(element("span", style=place, data_state="reduced" if serving else "down"))
     is_unknown = impact.unknown is not None or not harm.spans
-    bar = element("div", parts, class_="k8s-impact-bar", data_state="unknown" if is_unknown else "up")
     return element(
         "tr",
         element("th", breakable(report.name_of(harm.workload.subject)), scope="row"),
-        element("td", bar, aria_hidden="true"),
+        _bar(harm.spans, length, "unknown" if is_unknown else "up"),
         element("td", report.extent(impact, harm), class_="k8s-bad" if harm.may_go_down else "k8s-warn"),
     )
+
+
+def _recovery_row(recovery: Recovery, length: int) -> Html:
+    spans = [Span(0, recovery.seconds, recovery.had)]
+    if not recovery.is_complete:
+        spans.append(Span(recovery.seconds, length, recovery.workload.serving))
+    return element(
+        "tr",
+        element("th", breakable(report.name_of(recovery.workload.subject)), scope="row"),
+        _bar(spans, length, "up"),
+        element("td", report.gain(recovery), class_="k8s-good"),
+    )
+
+
+def _bar(spans: Sequence[Span], length: int, state: str) -> Html:
+    parts: list[Child] = []
+    for start, end, serving in spans:
+        place = f"left:{100 * start / length:.1f}%;width:{100 * (min(end, length) - start) / length:.1f}%"
+        parts.append(element("span", style=place, data_state="reduced" if serving else "down"))
+    return element("td", element("div", parts, class_="k8s-impact-bar", data_state=state), aria_hidden="true")

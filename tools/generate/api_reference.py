@@ -41,6 +41,7 @@ RESULTS = (
     "k8scourse.analysis.what_if.impact.ConnectionChange",
     "k8scourse.analysis.what_if.impact.Harm",
     "k8scourse.analysis.what_if.impact.DataLoss",
+    "k8scourse.analysis.what_if.impact.Recovery",
     "k8scourse.kube.networking.request_trace.Hop",
     "k8scourse.views.storage.match_table.MatchTable",
     "k8scourse.analysis.access.queries.Permission",

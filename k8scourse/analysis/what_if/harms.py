@@ -1,4 +1,4 @@
-"""Decides which workloads a change has harmed, and why."""
+"""Decides which workloads a change has harmed and why, and which it has repaired."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from functools import cache
 from k8scourse.analysis.reasons.causes import cause_of
 from k8scourse.analysis.reasons.links import Finding
 from k8scourse.analysis.reasons.words import Severity, enumeration, in_full, plain, word
-from k8scourse.analysis.what_if.impact import Harm, Risk
+from k8scourse.analysis.what_if.impact import Harm, Recovery, Risk
 from k8scourse.analysis.what_if.roles import quorum_evidence
 from k8scourse.analysis.what_if.timeline import Span, Timeline
 from k8scourse.analysis.workloads import STATIC_POD, Side, Workload, lost_nodes, problems_of, workload
@@ -42,12 +42,14 @@ class WorkloadComparison:
         self._without_change = cache(without_change)
         self._lost_before = lost_nodes(before.cluster)
 
-    def sort(self, risks: Iterable[Risk]) -> tuple[list[Harm], list[Workload], list[Workload]]:
-        """Return the harms with the worst first, the workloads that had a problem before, and the others."""
+    def sort(
+        self, risks: Iterable[Risk], *, finds_recoveries: bool
+    ) -> tuple[list[Harm], list[Recovery], list[Workload], list[Workload]]:
+        """Return the harms with the worst first, the recoveries, the other workloads with a problem, and the rest."""
         before, after = self._before, self._after
         lost = lost_nodes(after.cluster)
         troubled_namespaces = {reason.subject[1] for reason in after.cluster.view.journal.all_open(after.cluster.now)}
-        harms, broken, unharmed = [], [], []
+        harms, recoveries, broken, unharmed = [], [], [], []
         worst_risks: dict[Subject, Risk] = {}
         for risk in risks:
             worst_risks.setdefault(risk.subject, risk)
@@ -63,14 +65,45 @@ class WorkloadComparison:
             harm = self._harm(first, last, problems, is_removed=is_removed) if is_amiss else None
             if (risk := worst_risks.get(subject)) and subject in after.pods:
                 harm = _with_risk(harm, last, risk)
+            # A rollout that is stuck has all the Pods that it needs, and one more that does not start.
+            was_amiss = first.state not in _FINE or 0 < first.serving < len(before.pods.get(subject, ()))
+            may_recover = finds_recoveries and was_amiss and subject in before.pods and subject in after.pods
+            recovery = self._recovery(first, last) if may_recover and not (harm and harm.is_lasting) else None
+            if recovery:
+                recoveries.append(recovery)
             if harm:
                 harms.append(self._with_quorum(first, harm))
+            elif recovery:
+                continue
             elif problems or first.state not in _FINE or last.state not in _FINE:
                 broken.append(last)
             elif subject in after.pods:
                 unharmed.append(last)
         harms.sort(key=lambda harm: (not harm.goes_down, not harm.is_lasting, -harm.downtime, harm.workload.subject))
-        return harms, broken, unharmed
+        recoveries.sort(key=lambda recovery: (not recovery.is_complete, recovery.workload.subject))
+        return harms, recoveries, broken, unharmed
+
+    def _recovery(self, first: Workload, last: Workload) -> Recovery | None:
+        subject = last.subject
+        starts = [second for second, difference in self._timeline.steps.get(subject, ()) if difference > 0]
+        seconds = max(starts, default=0)
+        is_task = last.kind in ("Job", "Pod")
+        if last.state == "unknown" or (seconds > self._timeline.quiet_since and last.kind != "Job"):
+            return None  # In a crash loop, a Pod is ready again and again.
+        has_completed = is_task and last.state == "idle" and bool(starts)
+        is_complete = (last.state == "up" or has_completed) and not _harmful(self._after, last)
+
+        def is_better_than(side: Side, other: Workload) -> bool:
+            if other.state in _FINE:
+                return is_complete and bool(_harmful(side, other))
+            return last.serving > other.serving or has_completed
+
+        if not is_better_than(self._before, first):
+            return None
+        side, _ = self._without_change()
+        if not is_better_than(side, workload(side.cluster, subject, side.pods.get(subject, ()), self._lost_before)):
+            return None
+        return Recovery(last, first.serving, seconds, is_complete)
 
     def _without_false_recovery(self, first: Workload, last: Workload) -> Workload:
         """Leave out the Pods that have started although the control plane had stopped."""

@@ -85,6 +85,22 @@ class Harm(NamedTuple):
         return sum(span.end - span.start for span in self.spans if span.serving == 0)
 
 
+class Recovery(NamedTuple):
+    """A workload that had a problem, and that is better off with the change than without it.
+
+    Attributes:
+        workload: Its state at the end.
+        had: The number of Pods that served before the change.
+        seconds: The time from the beginning of the change until the last of its new Pods is ready.
+        is_complete: Whether it has all its Pods and no problem at the end. Otherwise it only improves.
+    """
+
+    workload: Workload
+    had: int
+    seconds: int
+    is_complete: bool
+
+
 class ConnectionChange(NamedTuple):
     """A connection that closes or opens.
 
@@ -132,7 +148,7 @@ class PermissionChange(NamedTuple):
 
 @dataclass(frozen=True, repr=False)
 class Impact(Displayable):
-    """What a change would break, for how long, and why. `str()` gives the report, and a notebook draws it.
+    """What a change would break or repair, when, and why. `str()` gives the report, and a notebook draws it.
 
     It is true only if the change succeeds, no workload is harmed or at risk, no state is lost, and no connection or
     permission closes or opens. If it is `unknown`, using it as a truth value or reading `stays_up` raises
@@ -150,7 +166,8 @@ class Impact(Displayable):
         stops_control_plane: Whether the control plane stops, after which nothing recovers.
         shared_failures: What all workloads lose with the cluster's DNS, its network plugin or kube-proxy, in words.
         doubts: Why a policy may cut a connection that is needed although no setting shows it, in words.
-        broken_before: The workloads that had a problem already, and do not get worse.
+        recoveries: The workloads that had a problem, and recover or improve. There are none if the result is unknown.
+        broken_before: The other workloads that had a problem already, and do not get worse.
         unharmed: All other workloads, or none if there are shared failures.
         notes: What was assumed.
         unknown: On the copy of a real cluster, why the result may be different there. Otherwise None.
@@ -178,6 +195,7 @@ class Impact(Displayable):
     stops_control_plane: bool = False
     shared_failures: tuple[str, ...] = ()
     doubts: tuple[str, ...] = ()
+    recoveries: tuple[Recovery, ...] = ()
 
     @property
     def lost_state(self) -> tuple[DataLoss, ...]:

@@ -7,12 +7,21 @@ from itertools import groupby
 from typing import NamedTuple
 
 from k8scourse.analysis.reasons.words import enumeration
-from k8scourse.analysis.what_if.impact import CLIENTS, ConnectionChange, DataLoss, Harm, Impact, PermissionChange
+from k8scourse.analysis.what_if.impact import (
+    CLIENTS,
+    ConnectionChange,
+    DataLoss,
+    Harm,
+    Impact,
+    PermissionChange,
+    Recovery,
+)
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.simulation.journal import Subject
 
 _MAX_SECTION_LINES = 12
 _LOWER_BOUND = "Times are simulated. Real containers take longer to start, so a real outage lasts at least as long."
+RECOVERIES = "What would get better"
 _RISKS = {
     "preemption": "may be preempted",
     "room": "may not get its new Pods",
@@ -42,6 +51,15 @@ def duration(seconds: int) -> str:
 
 
 def headline(impact: Impact) -> str:
+    """Return what would get worse, and then what would get better."""
+    sentences = [_worst(impact)]
+    for verb, is_complete in (("recover", True), ("improve", False)):
+        if count := sum(recovery.is_complete == is_complete for recovery in impact.recoveries):
+            sentences.append(f"{pluralize(count, 'workload')} would {verb}.")
+    return " ".join(sentences)
+
+
+def _worst(impact: Impact) -> str:
     """Return the worst consequence, and then those of other kinds that are as serious."""
     if impact.unknown:
         return "The copy cannot tell what this change would do."
@@ -115,6 +133,19 @@ def _shortage(impact: Impact, harm: Harm) -> str:
     return text
 
 
+def gain(recovery: Recovery) -> str:
+    """Return how far a workload recovers, and when."""
+    workload = recovery.workload
+    when = f"after {duration(recovery.seconds)}"
+    if workload.state == "idle":
+        return f"starts {when}, and completes"
+    size = _size(workload.serving, workload.desired)
+    if recovery.had >= workload.serving:
+        return f"{size}, and no longer has a problem {when}"
+    verb = "recovers" if recovery.is_complete else "improves"
+    return f"{verb} from {recovery.had} to {size} {when}"
+
+
 def _size(serving: int, needed: int) -> str:
     return f"{serving} of {pluralize(needed, 'Pod')}" if serving else "down"
 
@@ -173,7 +204,7 @@ def changes(impact: Impact) -> Iterator[Section]:
 
 
 def sections(impact: Impact) -> Iterator[Section]:
-    """Yield everything apart from the harms."""
+    """Yield everything apart from the harms and the recoveries."""
     if impact.lost_state:
         yield Section("Data that would be lost", list(map(loss_text, impact.lost_state)), is_urgent=True)
     yield from changes(impact)
@@ -181,7 +212,7 @@ def sections(impact: Impact) -> Iterator[Section]:
         yield Section("Other directories whose content ends with the Pod", scratch)
     if broken := [name_of(workload.subject) for workload in impact.broken_before]:
         yield Section(f"{pluralize(len(broken), 'workload')} had a problem before", [", ".join(broken)])
-    has_recovery = any(harm.spans and not harm.is_lasting for harm in impact.harms)
+    has_recovery = impact.recoveries or any(harm.spans and not harm.is_lasting for harm in impact.harms)
     if notes := [*impact.notes, *([_LOWER_BOUND] if has_recovery else [])]:
         yield Section("What was assumed", notes)
 
@@ -217,7 +248,8 @@ def closing(impact: Impact) -> str:
     running = sum(workload.state != "idle" for workload in impact.unharmed)
     if impact.unknown or impact.connections or impact.stops_control_plane or not running:
         return followed
-    count = pluralize(running, "other workload" if impact.harms or impact.lost_state else "workload")
+    has_others = impact.harms or impact.lost_state or impact.recoveries
+    count = pluralize(running, "other workload" if has_others else "workload")
     return f"{count} would keep running as before. {followed}"
 
 
@@ -228,6 +260,11 @@ def report_text(impact: Impact, *, is_complete: bool = True) -> str:
     for harms in by_cause(impact.harms):
         lines += [f"  {name_of(harm.workload.subject):{width}}  {extent(impact, harm)}" for harm in harms]
         lines.append(f"      {cause_text(harms[0].cause, len(harms))}")
+    if impact.recoveries:
+        names = [name_of(recovery.workload.subject) for recovery in impact.recoveries]
+        width = max(map(len, names))
+        lines.append(f"{RECOVERIES}:")
+        lines += [f"  {name:{width}}  {gain(one)}" for name, one in zip(names, impact.recoveries, strict=True)]
     for title, items, is_urgent in sections(impact):
         shown = items if is_complete or is_urgent else items[:_MAX_SECTION_LINES]
         lines += [f"{title}:", *(f"  {item}" for item in shown)]

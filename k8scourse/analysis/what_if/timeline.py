@@ -88,6 +88,11 @@ class Timeline:
         """The time since the beginning."""
         return (self._fork.now - self._start) // SECOND
 
+    @property
+    def quiet_since(self) -> int:
+        """The second of `last_news`."""
+        return (self.last_news - self._start) // SECOND
+
     def changed(self, resource: str, old: Object | None, new: Object | None) -> None:
         """Take note of a write."""
         self.written.add(resource)

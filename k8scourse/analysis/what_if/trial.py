@@ -75,6 +75,9 @@ def what_if(cluster: BaseCluster, change: Manifest) -> Impact:
     except StepLimitError as error:
         return Impact(title, is_at_rest=False, failure=f"The trial was stopped, because {error}")
     failure = "" if output.ok or output.unknown else trial.why_refused(output)
+    if output.unknown:
+        unproven = tuple(recovery.workload for recovery in impact.recoveries)
+        impact = replace(impact, recoveries=(), broken_before=(*impact.broken_before, *unproven))
     return replace(impact, change=title, failure=failure, unknown=output.unknown or impact.unknown)
 
 
@@ -161,7 +164,8 @@ class Trial:
         Args:
             notes: What the commands have assumed.
             is_at_rest: The result of `run_until_at_rest`.
-            looks_ahead: Also find the workloads and Services that are only at risk, which takes more forks.
+            looks_ahead: Also find the workloads and Services that are only at risk, and the workloads that
+                recover. That takes more forks.
         """
         timeline = self._timeline
         timeline.read_journal()
@@ -173,7 +177,9 @@ class Trial:
             later_risks, later_connections = later_effects(before, after, timeline.edited)
             risks += races(before, after, timeline.placed, timeline.preemptors.values())
             risks += [*risky_settings(before, after, timeline.edited), *later_risks]
-        harms, broken, unharmed = WorkloadComparison(before, after, timeline, self._run_without_change).sort(risks)
+        unknown = next(filter(None, self._unknowns(before, after)), None)
+        comparison = WorkloadComparison(before, after, timeline, self._run_without_change)
+        harms, recoveries, broken, unharmed = comparison.sort(risks, finds_recoveries=looks_ahead and unknown is None)
         changes, doubts = self._connections(before, after, harms, looks_ahead=looks_ahead)
         connections = (*later_connections, *changes)
         shared = tuple(shared_failures(before, after, harms))
@@ -200,7 +206,8 @@ class Trial:
             shared_failures=shared,
             doubts=tuple(doubts),
             notes=tuple(dict.fromkeys(map(capitalized, notes))),
-            unknown=next(filter(None, self._unknowns(before, after)), None),
+            unknown=unknown,
+            recoveries=tuple(recoveries),
         )
 
     def _is_new(self, obj: Object) -> bool:
