@@ -34,8 +34,10 @@ from k8scourse.cluster.manifests import MANIFEST_SUFFIXES, Manifest, as_text
 from k8scourse.kube.apiserver.authorization.policy import RESOURCES as RBAC_RESOURCES
 from k8scourse.kube.component_helpers.pod_references import config_map_names, secret_names
 from k8scourse.kube.component_helpers.pod_status import is_terminating
+from k8scourse.kube.images.behavior import exported_tag
 from k8scourse.kube.kubectl.output import CommandError, Output
 from k8scourse.kube.kubelet.kubelet import Kubelet
+from k8scourse.kube.kubelet.runtime import all_containers
 from k8scourse.kube.machinery.duration import HOUR, MINUTE
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.reasons import Code, subject_of
@@ -191,7 +193,12 @@ class Trial:
         if has_new_rules or timeline.edited.keys() & RESOURCES.values():
             permissions += permission_changes(before, after, has_new_rules=has_new_rules)
         permissions.sort(key=lambda change: (not change.workloads, change.is_granted))
-        notes = (*notes, *self._caveats(harms, after), *self._assumptions(before, after))
+        notes = (
+            *notes,
+            *self._caveats(harms, after),
+            *self._assumptions(before, after),
+            *self._new_images(before, after),
+        )
         return Impact(
             "",
             self._timeline.seconds,
@@ -274,6 +281,28 @@ class Trial:
         if names:
             yield f"The new image or settings of {enumeration(names)} are assumed to work. Only a real run can tell."
 
+    def _new_images(self, before: Side, after: Side) -> Iterator[str]:
+        """Yield a note on each image that the change brings to a copy, for which the simulator acts as the registry."""
+        copy = self.fork.view.config.copy
+        kubelet = self.fork.view.find_component(Kubelet)
+        if copy is None or kubelet is None or after.pods is before.pods:
+            return
+        containers = {}
+        for subject in after.pods:
+            old_images = {container["image"] for container in _containers(before, subject)}
+            containers |= {one["image"]: one for one in _containers(after, subject) if one["image"] not in old_images}
+        exported = copy.images() if containers else {}
+        for name, container in containers.items():
+            if exported_tag(name) in exported:
+                continue
+            if not kubelet.tools.processes.image(container).pulls:
+                assumption = "to be missing, because the simulator does not know that name or tag"
+            elif self.fork.view.servers.ports(container):
+                assumption = "to exist, and to listen on the ports that the simulator knows for it"
+            else:
+                assumption = "to exist"
+            yield f"No registry was asked. The image `{name}` is assumed {assumption}."
+
     def _unknowns(self, before: Side, after: Side) -> Iterator[Unknown | None]:
         """Yield what the export of a copy lacks, if the change depends on it."""
         coverage = self.fork.view.coverage
@@ -308,6 +337,13 @@ class Trial:
             objects += filter(self._is_new, self.fork.view.informers.list(resource))
             objects += self._timeline.deleted.get(resource, ())
         return sorted({subject_of(obj)[1] for obj in objects})
+
+
+def _containers(side: Side, subject: Subject) -> list[Object]:
+    """Return the containers of a workload's template, or those of its Pods if it has none."""
+    template = template_of(side.cluster, subject)
+    pods = [template] if template else side.pods.get(subject, ())
+    return [container for pod in pods for container in all_containers(pod)]
 
 
 def _has_policies(cluster: BaseCluster) -> bool:

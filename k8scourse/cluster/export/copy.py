@@ -132,7 +132,10 @@ class Copy:
             is_complete: Whether to list every object that was left out or that changes, and not only the first few.
         """
         lines = [self.headline, *self._gaps(), *self._bystanders()]
-        lines.append("No program runs here. A changed container is assumed to work, unless it failed in the export.")
+        lines.append(
+            "No program runs here, and no registry is asked. A changed container is assumed to work, unless it failed "
+            "in the export. For well-known images, such as nginx, the simulator assumes which tags and ports they have."
+        )
         for heading, entries in (("Left out as invalid", self.invalid), ("Changes by itself", self.changes)):
             shown = entries if is_complete or len(entries) <= _MAX_LISTED + 1 else entries[:_MAX_LISTED]
             lines += [f"{heading}:", *(f"  {entry}" for entry in shown)] if entries else []

@@ -200,3 +200,21 @@ def test_new_pods_of_a_copy_do_not_wait_for_a_name_that_the_export_has():
     copy = load(json.loads(cluster_after(deploy("web", 9)).kubectl("get nodes,ns,all -A -o json").stdout)["items"])
     copy.shell("kubectl scale deployment web --replicas=10", check=True)
     assert len(copy.list("pods")) == 10
+
+
+@pytest.mark.parametrize(
+    ("image", "assumption"),
+    [
+        ("nginx:1.99", "to be missing"),
+        ("nginx:1.27.99", "to exist, and to listen on the ports"),
+        ("registry.example/print-lab/orders:77", "to exist."),
+    ],
+)
+def test_a_copy_says_what_it_assumes_about_a_new_image(image, assumption):
+    impact = Cluster(export="print-lab").what_if(f"kubectl set image deployment/orders -n printing '*={image}'")
+    assert f"No registry was asked. The image `{image}` is assumed {assumption}" in str(impact)
+
+
+def test_new_pods_with_an_exported_image_need_no_assumption_about_the_registry():
+    impact = Cluster(export="print-lab").what_if("kubectl rollout restart deployment/orders -n printing")
+    assert "registry" not in str(impact)
