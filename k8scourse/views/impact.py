@@ -3,6 +3,7 @@
 from __future__ import annotations
 
 from collections.abc import Sequence
+from itertools import groupby
 
 from k8scourse.analysis.display import render_html
 from k8scourse.analysis.what_if import report
@@ -38,7 +39,8 @@ def impact_html(impact: Impact) -> Html:
         "What the change would do",
         muted_paragraph("What if ", element("code", impact.change)),
         status(_glyph(impact), report.headline(impact)),
-        [element("p", prose(text)) for text in (str(impact.unknown or ""), *impact.failure.splitlines()) if text],
+        element("p", prose(str(impact.unknown))) if impact.unknown is not None else None,
+        _failure(impact.failure),
         _timelines(impact, groups[:_MAX_SHOWN_CAUSES]) if groups else None,
         more,
         _recoveries(impact) if impact.recoveries else None,
@@ -52,6 +54,15 @@ def section_html(section: report.Section) -> Html:
     """Render a list that is folded unless it is urgent."""
     items = element("ul", [element("li", prose(line)) for line in section.lines])
     return element("details", element("summary", section.title), items, open=section.is_urgent)
+
+
+def _failure(text: str) -> list[Html]:
+    """Render each line as a paragraph, and the indented ones as a list."""
+    parts = []
+    for is_item, lines in groupby(filter(None, text.splitlines()), key=lambda line: line.startswith(" ")):
+        elements = [element("li" if is_item else "p", prose(line.strip())) for line in lines]
+        parts += [element("ul", elements)] if is_item else elements
+    return parts
 
 
 def _glyph(impact: Impact) -> Glyph:
@@ -82,7 +93,7 @@ def _timelines(impact: Impact, groups: list[list[Harm]]) -> Html:
     length = _axis_length(impact)
     bodies = []
     for harms in groups:
-        text = report.cause_text(harms[0].cause, len(harms))
+        text = report.cause_text(harms)
         cause = element("tr", element("td", prose(text), colspan=3, class_="k8s-impact-cause"))
         bodies.append(element("tbody", [_row(impact, harm, length) for harm in harms], cause))
     return groups_table(

@@ -2,7 +2,7 @@
 
 from __future__ import annotations
 
-from collections.abc import Iterable, Iterator
+from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby
 from typing import NamedTuple
 
@@ -150,10 +150,13 @@ def _size(serving: int, needed: int) -> str:
     return f"{serving} of {pluralize(needed, 'Pod')}" if serving else "down"
 
 
-def cause_text(cause: str, count: int) -> str:
-    """Return a cause with a label that says to how many of the lines above it applies."""
-    label = {1: "Cause", 2: "Cause of both"}.get(count, f"Cause of all {count}")
-    return f"{label}: {cause}"
+def cause_text(harms: Sequence[Harm]) -> str:
+    """Return the cause that *harms* share, with their names if there are several."""
+    return _labeled(harms[0].cause, [name_of(harm.workload.subject) for harm in harms])
+
+
+def _labeled(cause: str, names: list[str]) -> str:
+    return f"Cause for {enumeration(names)}: {cause}" if len(names) > 1 else f"Cause: {cause}"
 
 
 def cut_off_text(change: ConnectionChange) -> str:
@@ -176,7 +179,8 @@ def _cut_off_lines(connections: Iterable[ConnectionChange]) -> Iterator[str]:
         elif len(group) == 1:
             yield f"{cut_off_text(group[0])} {cause}"
         else:
-            yield from (*map(cut_off_text, group), cause_text(cause, len(group)))
+            names = [f"{name_of(change.client)} → {_address(change)}" for change in group]
+            yield from (*map(cut_off_text, group), _labeled(cause, names))
 
 
 def loss_text(loss: DataLoss) -> str:
@@ -256,10 +260,12 @@ def closing(impact: Impact) -> str:
 def report_text(impact: Impact, *, is_complete: bool = True) -> str:
     """Return the report. Unless it *is_complete*, long lists of minor changes are shortened."""
     lines = [headline(impact), *filter(None, (str(impact.unknown or ""), impact.failure))]
+    if impact.harms and len(lines) > 1:
+        lines.append("Workloads that would be affected:")
     width = max((len(name_of(harm.workload.subject)) for harm in impact.harms), default=0)
     for harms in by_cause(impact.harms):
         lines += [f"  {name_of(harm.workload.subject):{width}}  {extent(impact, harm)}" for harm in harms]
-        lines.append(f"      {cause_text(harms[0].cause, len(harms))}")
+        lines.append(f"      {cause_text(harms)}")
     if impact.recoveries:
         names = [name_of(recovery.workload.subject) for recovery in impact.recoveries]
         width = max(map(len, names))

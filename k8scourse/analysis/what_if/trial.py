@@ -9,7 +9,6 @@ from dataclasses import replace
 from pathlib import PurePath
 from typing import TYPE_CHECKING
 
-from k8scourse.analysis.reasons.links import follow
 from k8scourse.analysis.reasons.words import capitalized, enumeration
 from k8scourse.analysis.what_if.connections import PolicyComparison, broken_dependencies
 from k8scourse.analysis.what_if.data_loss import lost_data
@@ -18,6 +17,7 @@ from k8scourse.analysis.what_if.harms import WorkloadComparison
 from k8scourse.analysis.what_if.impact import ConnectionChange, Harm, Impact
 from k8scourse.analysis.what_if.permissions import account_of, permission_changes
 from k8scourse.analysis.what_if.races import races
+from k8scourse.analysis.what_if.refusals import refusal_text
 from k8scourse.analysis.what_if.rehearsal import SETTINGS, later_effects
 from k8scourse.analysis.what_if.roles import shared_failures
 from k8scourse.analysis.what_if.settings import risky_settings
@@ -35,6 +35,7 @@ from k8scourse.kube.apiserver.authorization.policy import RESOURCES as RBAC_RESO
 from k8scourse.kube.component_helpers.pod_references import config_map_names, secret_names
 from k8scourse.kube.component_helpers.pod_status import is_terminating
 from k8scourse.kube.images.behavior import exported_tag
+from k8scourse.kube.kubectl.draining import OMITTED_NOTE
 from k8scourse.kube.kubectl.output import CommandError, Output
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.kubelet.runtime import all_containers
@@ -94,7 +95,13 @@ def _new_notes(cluster: BaseCluster, output: Output) -> list[str]:
     """Leave out what was assumed about containers before the change, which a shell reports with its next command."""
     kubelet = cluster.view.find_component(Kubelet)
     known = set(kubelet.notes.history if kubelet else ())
+    known.add(OMITTED_NOTE)  # It is about kubectl's output, which the report does not show.
     return [note for note in output.notes if note not in known]
+
+
+def _as_note(text: str) -> str:
+    """Begin a note with a capital letter, except for kubectl, whose name has none."""
+    return text if text.startswith("kubectl ") else capitalized(text)
 
 
 def _take_time_to_start(fork: BaseCluster) -> None:
@@ -141,11 +148,7 @@ class Trial:
         informers = self.fork.view.informers
         for (_, namespace, name), refusal in self._timeline.refusals.items():
             if (pod := informers.get("pods", name, namespace)) and not is_terminating(pod):
-                finding = follow(self.fork, refusal)
-                if finding.has(Code.BUDGET_EXHAUSTED):
-                    # The server's two messages say the same as the budget's own reason.
-                    refusal = refusal._replace(facts={**refusal.facts, "error": "", "budget": ""})
-                return finding._replace(chain=(refusal, *finding.chain[1:])).text
+                return refusal_text(self.fork, refusal, pod["spec"].get("nodeName", ""))
         lines = list(dict.fromkeys(output.stderr.splitlines()))[-_FAILURE_LINES:]
         return "\n".join(lines) or f"It ended with the exit code {output.exit_code}."
 
@@ -212,7 +215,7 @@ class Trial:
             stops_control_plane=timeline.control_plane_stop is not None,
             shared_failures=shared,
             doubts=tuple(doubts),
-            notes=tuple(dict.fromkeys(map(capitalized, notes))),
+            notes=tuple(dict.fromkeys(map(_as_note, notes))),
             unknown=unknown,
             recoveries=tuple(recoveries),
         )

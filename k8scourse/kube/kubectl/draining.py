@@ -27,7 +27,7 @@ _RETRY = 5 * SECOND
 """EvictErrorRetryDelay."""
 _SHOWN_ATTEMPTS = 12
 """Those of the first minute. Later ones would push everything else off the screen."""
-_OMITTED_NOTE = "kubectl tries a refused eviction again every 5 seconds. Only the first minute of attempts is shown."
+OMITTED_NOTE = "kubectl tries a refused eviction again every 5 seconds. Only the first minute of attempts is shown."
 _DAEMON_SET_FATAL = "DaemonSet-managed Pods (use --ignore-daemonsets to ignore)"
 _DAEMON_SET_WARNING = "ignoring DaemonSet-managed Pods"
 _LOCAL_STORAGE_FATAL = "Pods with local storage (use --delete-emptydir-data to override)"
@@ -242,7 +242,7 @@ class Drainer:
         if eviction.attempts <= _SHOWN_ATTEMPTS or session.clock.now >= end:
             session.terminal.line(f"evicting pod {_key(pod)}{mark}")
         elif eviction.attempts == _SHOWN_ATTEMPTS + 1:
-            session.console.notes.append(_OMITTED_NOTE)
+            session.console.notes.append(OMITTED_NOTE)
         where = f'pods/"{name}" -n "{namespace}"'
         if session.clock.now >= end:
             limit = duration.format_duration(self._options.timeout)

@@ -218,3 +218,20 @@ def test_a_copy_says_what_it_assumes_about_a_new_image(image, assumption):
 def test_new_pods_with_an_exported_image_need_no_assumption_about_the_registry():
     impact = Cluster(export="print-lab").what_if("kubectl rollout restart deployment/orders -n printing")
     assert "registry" not in str(impact)
+
+
+def test_a_refused_drain_leads_from_the_budget_to_the_pod_that_waits_one_step_at_a_time():
+    impact = Cluster(export="print-lab").what_if("kubectl drain worker-2 --ignore-daemonsets --delete-emptydir-data")
+    refusal, link, *steps = impact.failure.splitlines()
+    assert "PodDisruptionBudget invoices" in refusal
+    assert "another Pod of that budget" in link
+    assert steps[0].startswith("  The scheduler found no suitable node")
+    assert impact.failure.count("worker-2") == 1
+    assert "Workloads that would be affected:\n  printing/orders" in str(impact)
+    assert "Kubectl" not in str(impact)
+    assert "<li>The scheduler found" in impact._repr_html_()
+
+
+def test_a_shared_cause_names_its_workloads():
+    impact = cluster_after(f"{deploy('api')}; {deploy('web')}", 1).what_if("kubectl scale deploy --all --replicas=0")
+    assert "Cause for api and web: " in str(impact)
