@@ -20,7 +20,8 @@ EXPLAIN_USAGE = """\
                  [--verbose]             Also list every decision that led to it"""
 USAGE = f"""Usage:
   course status [-n NAMESPACE]           List what runs, what is only assumed to run, and what is broken
-  course what-if [--verbose] COMMAND     Try a command or a manifest file on a fork, and say what would break
+                [--verbose]              On a copy, also list what it does not know
+  course what-if [--verbose] COMMAND     Try a command or a manifest file on a fork, and say what would break or recover
 {EXPLAIN_USAGE}"""
 
 LessonNotes = Callable[[Sequence[str]], Iterable[str]]
@@ -78,7 +79,7 @@ def status_command(cluster: BaseCluster, words: list[str]) -> str:
         return f"{result}\n`course explain OBJECT` says more about each."
     if is_verbose:
         return f"{result}\n{copy.summary(is_complete=True)}"
-    limits = f"{copy.headline} `course status --verbose` says what the copy does not know."
+    limits = "This is a copy of a cluster. `course status --verbose` says what it does not know."
     return f"{result}\n{limits}\n`course explain OBJECT -n NAMESPACE` says more about one object."
 
 

@@ -43,3 +43,12 @@ def test_an_unusable_export_gets_one_line(command, options, named, capsys):
     assert main([command, "--export", "missing.yaml", *options]) == 2
     [line] = capsys.readouterr().err.splitlines()
     assert named in line
+
+
+def test_the_status_does_not_repeat_the_summary_and_recommends_an_option_that_the_usage_lists(tmp_path, capsys):
+    (tmp_path / "cluster.json").write_bytes(as_file(exported()))
+    main(["shell", "--export", str(tmp_path / "cluster.json"), "-c", "course status; course"])
+    output = capsys.readouterr()
+    assert (output.out + output.err).count("Copy of ") == 1
+    assert "course status --verbose" in output.out
+    assert "[--verbose]" in output.err.partition("course status [")[2].partition("course what-if")[0]
