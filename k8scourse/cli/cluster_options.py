@@ -34,7 +34,8 @@ def add_cluster_options(parser: argparse.ArgumentParser) -> None:
         nargs="+",
         action="extend",
         metavar="PATH",
-        help="start with a copy of a real cluster: the output of kubectl get -o yaml, or a dump's folder or ZIP file",
+        help="start with a copy of a real cluster: the output of kubectl get -o yaml, a dump's folder or ZIP file, "
+        "or our sample print-lab",
     )
 
 
@@ -44,10 +45,17 @@ def make_cluster(args: argparse.Namespace) -> Cluster:
         if args.nodes is not None or args.cluster_config or args.clock:
             raise ValueError("--export cannot be combined with --nodes, --cluster-config or --clock")
         with redirect_stdout(sys.stderr):  # The summary must not mix with the output of a script.
-            return Cluster.from_export(args.export, workspace=HostWorkspace())
+            return Cluster.from_export(list(map(_export_path, args.export)), workspace=HostWorkspace())
     usual = SANDBOX_CLUSTER if args.nodes is None else {"nodes": args.nodes}
     config: Any = yaml.safe_load(read_text(args.cluster_config)) if args.cluster_config else usual
     if not isinstance(config, dict):
         raise ValueError(f"{args.cluster_config} must contain a mapping with keys such as nodes and images")
     clock = args.clock or config.get("clock") or format_time(time.time_ns())
     return Cluster.from_config({**config, "clock": clock}, workspace=HostWorkspace())
+
+
+def _export_path(name: str) -> str:
+    """Return the path of the sample with this name, unless the user has such a file."""
+    from k8scourse.cluster.export.loading import samples  # Imported on first use, to keep startup fast.
+
+    return name if Path(name).exists() else str(samples().get(name, name))

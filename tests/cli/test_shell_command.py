@@ -52,3 +52,13 @@ def test_the_status_does_not_repeat_the_summary_and_recommends_an_option_that_th
     assert (output.out + output.err).count("Copy of ") == 1
     assert "course status --verbose" in output.out
     assert "[--verbose]" in output.err.partition("course status [")[2].partition("course what-if")[0]
+
+
+def test_the_sample_loads_by_name_in_any_folder_unless_a_file_has_that_name(tmp_path, monkeypatch, capsys):
+    monkeypatch.chdir(tmp_path)
+    command = ["shell", "--export", "print-lab", "-c", "kubectl get statefulsets -A -o name"]
+    assert main(command) == 0
+    assert capsys.readouterr().out == "statefulset.apps/archive\n"
+    (tmp_path / "print-lab").write_bytes(as_file(exported()))
+    assert main(command) == 0
+    assert capsys.readouterr().out == "statefulset.apps/db\n"

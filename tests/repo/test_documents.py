@@ -80,6 +80,17 @@ def test_the_example_on_a_copy_shows_the_real_output(document: str, index: int) 
     assert replayed(console, sandbox_terminal(copy).run) == console
 
 
+@pytest.mark.usefixtures("empty_folder")
+def test_the_guides_test_fails_only_for_a_node_whose_loss_is_an_outage() -> None:
+    [code] = fences(guide("your-own-cluster"), "python")
+    Path("cluster.yaml").write_bytes((ROOT / "k8scourse/cluster/export/recorded/print-lab.yaml").read_bytes())
+    names: dict = {}
+    exec(code, names)  # our own file
+    names["test_we_survive_the_loss_of_a_node"]("large-1")
+    with pytest.raises(AssertionError, match="printing/archive"):
+        names["test_we_survive_the_loss_of_a_node"]("worker-1")
+
+
 def test_the_guide_and_the_sandbox_export_the_same_kinds() -> None:
     [command] = fences(guide("your-own-cluster"), "sh")
     dialog = (ROOT / "js/src/workbench/cluster-copy.js").read_text(encoding="utf-8")

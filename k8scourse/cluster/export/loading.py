@@ -6,6 +6,7 @@ import json
 import sys
 from collections.abc import Sequence
 from importlib.resources import files
+from importlib.resources.abc import Traversable
 
 from k8scourse.cluster.export.copy import Copy, copy_of
 from k8scourse.cluster.export.reading import Export, Progress, ignore_progress, read_export, read_unmasked
@@ -25,13 +26,18 @@ def copy_from(sources: Sequence[Source | Sequence[Source] | Export], progress: P
         return copy_of(export, progress)
 
 
+def samples() -> dict[str, Traversable]:
+    """Return the recorded exports by name."""
+    folder = files("k8scourse.cluster.export") / "recorded"
+    return {path.name.removesuffix(".yaml"): path for path in folder.iterdir()}
+
+
 def configured_copy(export: object) -> Copy:
     """Return the copy for the key `export` of a cluster configuration: a recording's name, or the exported objects."""
     # A task's goals can name its values, and `task draft` has already replaced the real ones.
     if isinstance(export, list):
         return copy_from([read_unmasked([("export", json.dumps(export).encode())])], ignore_progress)
-    folder = files("k8scourse.cluster.export") / "recorded"
-    recordings = {path.name.removesuffix(".yaml"): path for path in folder.iterdir()}
+    recordings = samples()
     if not isinstance(export, str) or export not in recordings:
         raise ValueError(f"export must be a list of objects or one of: {', '.join(sorted(recordings))}; got {export!r}")
     return copy_from([read_unmasked([(export, recordings[export].read_bytes())])], ignore_progress)
