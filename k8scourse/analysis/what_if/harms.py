@@ -42,14 +42,12 @@ class WorkloadComparison:
         self._without_change = cache(without_change)
         self._lost_before = lost_nodes(before.cluster)
 
-    def sort(
-        self, risks: Iterable[Risk], *, finds_recoveries: bool
-    ) -> tuple[list[Harm], list[Recovery], list[Workload], list[Workload]]:
-        """Return the harms with the worst first, the recoveries, the other workloads with a problem, and the rest."""
+    def sort(self, risks: Iterable[Risk]) -> tuple[list[Harm], list[Workload], list[Workload]]:
+        """Return the harms with the worst first, the workloads that had a problem before, and the others."""
         before, after = self._before, self._after
         lost = lost_nodes(after.cluster)
         troubled_namespaces = {reason.subject[1] for reason in after.cluster.view.journal.all_open(after.cluster.now)}
-        harms, recoveries, broken, unharmed = [], [], [], []
+        harms, broken, unharmed = [], [], []
         worst_risks: dict[Subject, Risk] = {}
         for risk in risks:
             worst_risks.setdefault(risk.subject, risk)
@@ -65,23 +63,30 @@ class WorkloadComparison:
             harm = self._harm(first, last, problems, is_removed=is_removed) if is_amiss else None
             if (risk := worst_risks.get(subject)) and subject in after.pods:
                 harm = _with_risk(harm, last, risk)
-            # A rollout that is stuck has all the Pods that it needs, and one more that does not start.
-            was_amiss = first.state not in _FINE or 0 < first.serving < len(before.pods.get(subject, ()))
-            may_recover = finds_recoveries and was_amiss and subject in before.pods and subject in after.pods
-            recovery = self._recovery(first, last) if may_recover and not (harm and harm.is_lasting) else None
-            if recovery:
-                recoveries.append(recovery)
             if harm:
                 harms.append(self._with_quorum(first, harm))
-            elif recovery:
-                continue
             elif problems or first.state not in _FINE or last.state not in _FINE:
                 broken.append(last)
             elif subject in after.pods:
                 unharmed.append(last)
         harms.sort(key=lambda harm: (not harm.goes_down, not harm.is_lasting, -harm.downtime, harm.workload.subject))
-        recoveries.sort(key=lambda recovery: (not recovery.is_complete, recovery.workload.subject))
-        return harms, recoveries, broken, unharmed
+        return harms, broken, unharmed
+
+    def recoveries(
+        self, harms: Sequence[Harm], broken: Sequence[Workload], unharmed: Sequence[Workload]
+    ) -> list[Recovery]:
+        """Return the workloads in the results of `sort` that the change has repaired, and then those that improve."""
+        before = self._before
+        candidates = [*broken, *(harm.workload for harm in harms if not harm.is_lasting)]
+        # A rollout that is stuck has all the Pods that it needs, and one more that does not start.
+        candidates += [last for last in unharmed if 0 < last.desired < len(before.pods.get(last.subject, ()))]
+        recoveries = []
+        for last in candidates:
+            if last.subject in before.pods and last.subject in self._after.pods:
+                first = workload(before.cluster, last.subject, before.pods[last.subject], self._lost_before)
+                if recovery := self._recovery(first, last):
+                    recoveries.append(recovery)
+        return sorted(recoveries, key=lambda recovery: (not recovery.is_complete, recovery.workload.subject))
 
     def _recovery(self, first: Workload, last: Workload) -> Recovery | None:
         subject = last.subject

@@ -184,13 +184,15 @@ class Trial:
             risks += [*risky_settings(before, after, timeline.edited), *later_risks]
         unknown = next(filter(None, self._unknowns(before, after)), None)
         comparison = WorkloadComparison(before, after, timeline, self._run_without_change)
-        harms, recoveries, broken, unharmed = comparison.sort(risks, finds_recoveries=looks_ahead and unknown is None)
+        harms, broken, unharmed = comparison.sort(risks)
+        recoveries = comparison.recoveries(harms, broken, unharmed) if looks_ahead and unknown is None else []
+        recovered = {recovery.workload.subject for recovery in recoveries}
         changes, doubts = self._connections(before, after, harms, looks_ahead=looks_ahead)
         connections = (*later_connections, *changes)
         shared = tuple(shared_failures(before, after, harms))
         losses = tuple(lost_data(before, after, timeline.deleted.get("persistentvolumes", ())))
         affected = {change.client for change in connections if change.is_needed and not change.is_open}
-        affected |= {loss.owner for loss in losses if loss.is_state}
+        affected |= recovered | {loss.owner for loss in losses if loss.is_state}
         has_new_rules = not timeline.written.isdisjoint(RBAC_RESOURCES)
         permissions = []
         if has_new_rules or timeline.edited.keys() & RESOURCES.values():
@@ -209,7 +211,7 @@ class Trial:
             harms=tuple(harms),
             connections=connections,
             permissions=tuple(permissions),
-            broken_before=tuple(broken),
+            broken_before=tuple(workload for workload in broken if workload.subject not in recovered),
             unharmed=tuple(workload for workload in unharmed if not shared and workload.subject not in affected),
             lost_data=losses,
             stops_control_plane=timeline.control_plane_stop is not None,
