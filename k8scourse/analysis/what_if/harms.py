@@ -1,4 +1,4 @@
-"""Decides which workloads a change has harmed, and why."""
+"""Decides which workloads a change has harmed and why, and which it has repaired."""
 
 from __future__ import annotations
 
@@ -8,7 +8,7 @@ from functools import cache
 from k8scourse.analysis.reasons.causes import cause_of
 from k8scourse.analysis.reasons.links import Finding
 from k8scourse.analysis.reasons.words import Severity, enumeration, in_full, plain, word
-from k8scourse.analysis.what_if.impact import Harm, Risk
+from k8scourse.analysis.what_if.impact import Harm, Recovery, Risk
 from k8scourse.analysis.what_if.roles import quorum_evidence
 from k8scourse.analysis.what_if.timeline import Span, Timeline
 from k8scourse.analysis.workloads import STATIC_POD, Side, Workload, lost_nodes, problems_of, workload
@@ -71,6 +71,44 @@ class WorkloadComparison:
                 unharmed.append(last)
         harms.sort(key=lambda harm: (not harm.goes_down, not harm.is_lasting, -harm.downtime, harm.workload.subject))
         return harms, broken, unharmed
+
+    def recoveries(
+        self, harms: Sequence[Harm], broken: Sequence[Workload], unharmed: Sequence[Workload]
+    ) -> list[Recovery]:
+        """Return the workloads in the results of `sort` that the change has repaired, and then those that improve."""
+        before = self._before
+        candidates = [*broken, *(harm.workload for harm in harms if not harm.is_lasting)]
+        # A rollout that is stuck has all the Pods that it needs, and one more that does not start.
+        candidates += [last for last in unharmed if 0 < last.desired < len(before.pods.get(last.subject, ()))]
+        recoveries = []
+        for last in candidates:
+            if last.subject in before.pods and last.subject in self._after.pods:
+                first = workload(before.cluster, last.subject, before.pods[last.subject], self._lost_before)
+                if recovery := self._recovery(first, last):
+                    recoveries.append(recovery)
+        return sorted(recoveries, key=lambda recovery: (not recovery.is_complete, recovery.workload.subject))
+
+    def _recovery(self, first: Workload, last: Workload) -> Recovery | None:
+        subject = last.subject
+        starts = [second for second, difference in self._timeline.steps.get(subject, ()) if difference > 0]
+        seconds = max(starts, default=0)
+        is_task = last.kind in ("Job", "Pod")
+        if last.state == "unknown" or (seconds > self._timeline.quiet_since and last.kind != "Job"):
+            return None  # In a crash loop, a Pod is ready again and again.
+        has_completed = is_task and last.state == "idle" and bool(starts)
+        is_complete = (last.state == "up" or has_completed) and not _harmful(self._after, last)
+
+        def is_better_than(side: Side, other: Workload) -> bool:
+            if other.state in _FINE:
+                return is_complete and bool(_harmful(side, other))
+            return last.serving > other.serving or has_completed
+
+        if not is_better_than(self._before, first):
+            return None
+        side, _ = self._without_change()
+        if not is_better_than(side, workload(side.cluster, subject, side.pods.get(subject, ()), self._lost_before)):
+            return None
+        return Recovery(last, first.serving, seconds, is_complete)
 
     def _without_false_recovery(self, first: Workload, last: Workload) -> Workload:
         """Leave out the Pods that have started although the control plane had stopped."""

@@ -9,7 +9,6 @@ from dataclasses import replace
 from pathlib import PurePath
 from typing import TYPE_CHECKING
 
-from k8scourse.analysis.reasons.links import follow
 from k8scourse.analysis.reasons.words import capitalized, enumeration
 from k8scourse.analysis.what_if.connections import PolicyComparison, broken_dependencies
 from k8scourse.analysis.what_if.data_loss import lost_data
@@ -18,6 +17,7 @@ from k8scourse.analysis.what_if.harms import WorkloadComparison
 from k8scourse.analysis.what_if.impact import ConnectionChange, Harm, Impact
 from k8scourse.analysis.what_if.permissions import account_of, permission_changes
 from k8scourse.analysis.what_if.races import races
+from k8scourse.analysis.what_if.refusals import refusal_text
 from k8scourse.analysis.what_if.rehearsal import SETTINGS, later_effects
 from k8scourse.analysis.what_if.roles import shared_failures
 from k8scourse.analysis.what_if.settings import risky_settings
@@ -34,8 +34,11 @@ from k8scourse.cluster.manifests import MANIFEST_SUFFIXES, Manifest, as_text
 from k8scourse.kube.apiserver.authorization.policy import RESOURCES as RBAC_RESOURCES
 from k8scourse.kube.component_helpers.pod_references import config_map_names, secret_names
 from k8scourse.kube.component_helpers.pod_status import is_terminating
+from k8scourse.kube.images.behavior import exported_tag
+from k8scourse.kube.kubectl.draining import OMITTED_NOTE
 from k8scourse.kube.kubectl.output import CommandError, Output
 from k8scourse.kube.kubelet.kubelet import Kubelet
+from k8scourse.kube.kubelet.runtime import all_containers
 from k8scourse.kube.machinery.duration import HOUR, MINUTE
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.reasons import Code, subject_of
@@ -75,6 +78,9 @@ def what_if(cluster: BaseCluster, change: Manifest) -> Impact:
     except StepLimitError as error:
         return Impact(title, is_at_rest=False, failure=f"The trial was stopped, because {error}")
     failure = "" if output.ok or output.unknown else trial.why_refused(output)
+    if output.unknown:
+        unproven = tuple(recovery.workload for recovery in impact.recoveries)
+        impact = replace(impact, recoveries=(), broken_before=(*impact.broken_before, *unproven))
     return replace(impact, change=title, failure=failure, unknown=output.unknown or impact.unknown)
 
 
@@ -89,7 +95,13 @@ def _new_notes(cluster: BaseCluster, output: Output) -> list[str]:
     """Leave out what was assumed about containers before the change, which a shell reports with its next command."""
     kubelet = cluster.view.find_component(Kubelet)
     known = set(kubelet.notes.history if kubelet else ())
+    known.add(OMITTED_NOTE)  # It is about kubectl's output, which the report does not show.
     return [note for note in output.notes if note not in known]
+
+
+def _as_note(text: str) -> str:
+    """Begin a note with a capital letter, except for kubectl, whose name has none."""
+    return text if text.startswith("kubectl ") else capitalized(text)
 
 
 def _take_time_to_start(fork: BaseCluster) -> None:
@@ -136,11 +148,7 @@ class Trial:
         informers = self.fork.view.informers
         for (_, namespace, name), refusal in self._timeline.refusals.items():
             if (pod := informers.get("pods", name, namespace)) and not is_terminating(pod):
-                finding = follow(self.fork, refusal)
-                if finding.has(Code.BUDGET_EXHAUSTED):
-                    # The server's two messages say the same as the budget's own reason.
-                    refusal = refusal._replace(facts={**refusal.facts, "error": "", "budget": ""})
-                return finding._replace(chain=(refusal, *finding.chain[1:])).text
+                return refusal_text(self.fork, refusal, pod["spec"].get("nodeName", ""))
         lines = list(dict.fromkeys(output.stderr.splitlines()))[-_FAILURE_LINES:]
         return "\n".join(lines) or f"It ended with the exit code {output.exit_code}."
 
@@ -161,7 +169,8 @@ class Trial:
         Args:
             notes: What the commands have assumed.
             is_at_rest: The result of `run_until_at_rest`.
-            looks_ahead: Also find the workloads and Services that are only at risk, which takes more forks.
+            looks_ahead: Also find the workloads and Services that are only at risk, and the workloads that
+                recover. That takes more forks.
         """
         timeline = self._timeline
         timeline.read_journal()
@@ -173,19 +182,28 @@ class Trial:
             later_risks, later_connections = later_effects(before, after, timeline.edited)
             risks += races(before, after, timeline.placed, timeline.preemptors.values())
             risks += [*risky_settings(before, after, timeline.edited), *later_risks]
-        harms, broken, unharmed = WorkloadComparison(before, after, timeline, self._run_without_change).sort(risks)
+        unknown = next(filter(None, self._unknowns(before, after)), None)
+        comparison = WorkloadComparison(before, after, timeline, self._run_without_change)
+        harms, broken, unharmed = comparison.sort(risks)
+        recoveries = comparison.recoveries(harms, broken, unharmed) if looks_ahead and unknown is None else []
+        recovered = {recovery.workload.subject for recovery in recoveries}
         changes, doubts = self._connections(before, after, harms, looks_ahead=looks_ahead)
         connections = (*later_connections, *changes)
         shared = tuple(shared_failures(before, after, harms))
         losses = tuple(lost_data(before, after, timeline.deleted.get("persistentvolumes", ())))
         affected = {change.client for change in connections if change.is_needed and not change.is_open}
-        affected |= {loss.owner for loss in losses if loss.is_state}
+        affected |= recovered | {loss.owner for loss in losses if loss.is_state}
         has_new_rules = not timeline.written.isdisjoint(RBAC_RESOURCES)
         permissions = []
         if has_new_rules or timeline.edited.keys() & RESOURCES.values():
             permissions += permission_changes(before, after, has_new_rules=has_new_rules)
         permissions.sort(key=lambda change: (not change.workloads, change.is_granted))
-        notes = (*notes, *self._caveats(harms, after), *self._assumptions(before, after))
+        notes = (
+            *notes,
+            *self._caveats(harms, after),
+            *self._assumptions(before, after),
+            *self._new_images(before, after),
+        )
         return Impact(
             "",
             self._timeline.seconds,
@@ -193,14 +211,15 @@ class Trial:
             harms=tuple(harms),
             connections=connections,
             permissions=tuple(permissions),
-            broken_before=tuple(broken),
+            broken_before=tuple(workload for workload in broken if workload.subject not in recovered),
             unharmed=tuple(workload for workload in unharmed if not shared and workload.subject not in affected),
             lost_data=losses,
             stops_control_plane=timeline.control_plane_stop is not None,
             shared_failures=shared,
             doubts=tuple(doubts),
-            notes=tuple(dict.fromkeys(map(capitalized, notes))),
-            unknown=next(filter(None, self._unknowns(before, after)), None),
+            notes=tuple(dict.fromkeys(map(_as_note, notes))),
+            unknown=unknown,
+            recoveries=tuple(recoveries),
         )
 
     def _is_new(self, obj: Object) -> bool:
@@ -267,6 +286,28 @@ class Trial:
         if names:
             yield f"The new image or settings of {enumeration(names)} are assumed to work. Only a real run can tell."
 
+    def _new_images(self, before: Side, after: Side) -> Iterator[str]:
+        """Yield a note on each image that the change brings to a copy, for which the simulator acts as the registry."""
+        copy = self.fork.view.config.copy
+        kubelet = self.fork.view.find_component(Kubelet)
+        if copy is None or kubelet is None or after.pods is before.pods:
+            return
+        containers = {}
+        for subject in after.pods:
+            old_images = {container["image"] for container in _containers(before, subject)}
+            containers |= {one["image"]: one for one in _containers(after, subject) if one["image"] not in old_images}
+        exported = copy.images() if containers else {}
+        for name, container in containers.items():
+            if exported_tag(name) in exported:
+                continue
+            if not kubelet.tools.processes.image(container).pulls:
+                assumption = "to be missing, because the simulator does not know that name or tag"
+            elif self.fork.view.servers.ports(container):
+                assumption = "to exist, and to listen on the ports that the simulator knows for it"
+            else:
+                assumption = "to exist"
+            yield f"No registry was asked. The image `{name}` is assumed {assumption}."
+
     def _unknowns(self, before: Side, after: Side) -> Iterator[Unknown | None]:
         """Yield what the export of a copy lacks, if the change depends on it."""
         coverage = self.fork.view.coverage
@@ -301,6 +342,13 @@ class Trial:
             objects += filter(self._is_new, self.fork.view.informers.list(resource))
             objects += self._timeline.deleted.get(resource, ())
         return sorted({subject_of(obj)[1] for obj in objects})
+
+
+def _containers(side: Side, subject: Subject) -> list[Object]:
+    """Return the containers of a workload's template, or those of its Pods if it has none."""
+    template = template_of(side.cluster, subject)
+    pods = [template] if template else side.pods.get(subject, ())
+    return [container for pod in pods for container in all_containers(pod)]
 
 
 def _has_policies(cluster: BaseCluster) -> bool:

@@ -200,3 +200,38 @@ def test_new_pods_of_a_copy_do_not_wait_for_a_name_that_the_export_has():
     copy = load(json.loads(cluster_after(deploy("web", 9)).kubectl("get nodes,ns,all -A -o json").stdout)["items"])
     copy.shell("kubectl scale deployment web --replicas=10", check=True)
     assert len(copy.list("pods")) == 10
+
+
+@pytest.mark.parametrize(
+    ("image", "assumption"),
+    [
+        ("nginx:1.99", "to be missing"),
+        ("nginx:1.27.99", "to exist, and to listen on the ports"),
+        ("registry.example/print-lab/orders:77", "to exist."),
+    ],
+)
+def test_a_copy_says_what_it_assumes_about_a_new_image(image, assumption):
+    impact = Cluster(export="print-lab").what_if(f"kubectl set image deployment/orders -n printing '*={image}'")
+    assert f"No registry was asked. The image `{image}` is assumed {assumption}" in str(impact)
+
+
+def test_new_pods_with_an_exported_image_need_no_assumption_about_the_registry():
+    impact = Cluster(export="print-lab").what_if("kubectl rollout restart deployment/orders -n printing")
+    assert "registry" not in str(impact)
+
+
+def test_a_refused_drain_leads_from_the_budget_to_the_pod_that_waits_one_step_at_a_time():
+    impact = Cluster(export="print-lab").what_if("kubectl drain worker-2 --ignore-daemonsets --delete-emptydir-data")
+    refusal, link, *steps = impact.failure.splitlines()
+    assert "PodDisruptionBudget invoices" in refusal
+    assert "another Pod of that budget" in link
+    assert steps[0].startswith("  The scheduler found no suitable node")
+    assert impact.failure.count("worker-2") == 1
+    assert "Workloads that would be affected:\n  printing/orders" in str(impact)
+    assert "Kubectl" not in str(impact)
+    assert "<li>The scheduler found" in impact._repr_html_()
+
+
+def test_a_shared_cause_names_its_workloads():
+    impact = cluster_after(f"{deploy('api')}; {deploy('web')}", 1).what_if("kubectl scale deploy --all --replicas=0")
+    assert "Cause for api and web: " in str(impact)
