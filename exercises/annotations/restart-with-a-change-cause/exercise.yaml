@@ -9,7 +9,7 @@ variables:
   ticket: [SHOP-412, SHOP-538, SHOP-977]
   owner: [kim, mira, theo]
 task: |
-  An hour ago, marketing changed the heading in the ConfigMap `settings` to `$(title)`, and they are asking why nobody sees it. Their
+  Marketing has changed the heading in the ConfigMap `settings` to `$(title)`, and they are asking why nobody sees it. Their
   ticket is $(ticket). The auditors read `kubectl rollout history`, so it must stay true. If you overwrite an entry, select **Undo**.
 
   Annotations can be written wherever a manifest has `metadata`. `kubectl edit deployment web` lets you make several changes at once.

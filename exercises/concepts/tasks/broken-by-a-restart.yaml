@@ -13,7 +13,7 @@ variables:
     fix: kubectl create secret generic passwords --from-literal=staff=sesame
     why: The Secret that the variable names no longer exists under that name.
 task: >-
-  The shop ran well for weeks. Last night, its Pods were replaced, and the new ones do not start. Nobody has touched the Deployment. The
+  The shop ran well until its Pods were replaced a moment ago, and the new ones do not start. Nobody has touched the Deployment. The
   heading should be `$(fault.title)`, and the staff's password is `sesame`.
 stage: front-page
 cluster: {nodes: 2}
@@ -53,7 +53,7 @@ goals:
   expect: [{output: {stdout: <sesame>}}]
   hints: ["`kubectl create secret generic NAME --from-literal=KEY=VALUE` creates a Secret."]
 takeaway: >-
-  The shop is open. The mistake was made long ago, but the old Pods had read their variables before it. After you change a ConfigMap or a
+  The shop is open. The old Pods kept working, because they had read their variables before the mistake was made. After you change a ConfigMap or a
   Secret, restart the Pods while you are still watching.
 solution: $(fault.fix)
 walkthrough:

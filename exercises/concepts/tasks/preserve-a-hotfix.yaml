@@ -1,9 +1,9 @@
-title: Keep last night's hotfix
+title: Keep Theo's hotfix
 type: discovery
 variables:
   title: [Summer sale, Free shipping, Two for one]
 task: >-
-  Version 2.0 is ready for release, from `web.yaml`. But Theo was on call last night, and says that he "changed a few things by hand". He is
+  Version 2.0 is ready for release, from `web.yaml`. But Theo has just been on call, and says that he "changed a few things by hand". He is
   asleep now. Find out what applying the file would undo, before you apply it.
 stage: front-page
 cluster: {nodes: 2}
@@ -19,7 +19,7 @@ files:
 rules:
   allow: [{kind: Deployment, name: web}, {rule: containers}]
 goals:
-- goal: Visitors get version 2.0, and both of last night's changes are still in effect.
+- goal: Visitors get version 2.0, and both of Theo's changes are still in effect.
   feedback: "`kubectl apply` sets every field that the file has. `kubectl diff -f web.yaml` shows what that would change, and **Undo** takes it back."
   expect: &released [{page: {contains: v2}}, {page: {contains: $(title)}}, {replicas: {kind: Deployment, name: web, equals: 4}}]
   hints: ["Run `kubectl diff -f web.yaml`. The lines with a minus sign are what the cluster has now."]

@@ -4,7 +4,7 @@ variables:
   name: [proxy, helper, tunnel]
 task: >-
   Every night, the Job `export` sends the shop's figures to the accountant, through the helper `$(name)`. The helper must run for as long as the
-  export does. Last night's export ended after 20 seconds, but the Job is still running. Change `export.yaml`, and replace the Job.
+  export does. The latest export ended after 20 seconds, but the Job is still running. Change `export.yaml`, and replace the Job.
 stage: front-page
 cluster: {nodes: 1}
 files:

@@ -3,7 +3,7 @@ type: practice
 variables:
   path: [/tmp/miner, /tmp/backdoor, /var/tmp/scanner]
 task: >-
-  The namespace has enforced the `restricted` standard since last week. Last night, the Pods of `web` had to be replaced, and no new ones came.
+  The namespace now enforces the `restricted` standard. The Pods of `web` have just been deleted, and no new ones came.
   The label must stay. You may change the manifest, the image (**Build** tags it `my-shop:1.1`), or both.
 stage: built-front-page
 cluster: {nodes: 1, images: {my-shop: {pull: fails}}}

@@ -7,7 +7,7 @@ variables:
   key: [log, history, cache]
 task: |
   Visitors have been getting errors since Mira released version 2.1, and `kubectl rollout undo` fails too. A monitoring tool has been writing
-  to the etcd key `$(key)` all night, and Theo has just switched it off. Its last value is still needed. This cluster does not compact
+  to the etcd key `$(key)` over and over, and Theo has just switched it off. Its last value is still needed. This cluster does not compact
   its history by itself, and etcdctl is already configured with the certificates.
 stage: front-page
 panels: [Control plane, Cluster]

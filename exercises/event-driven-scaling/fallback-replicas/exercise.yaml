@@ -6,7 +6,7 @@ objectives:
 variables:
   plan: [{seconds: 150, each: 50, safe: 2}, {seconds: 105, each: 35, safe: 3}, {seconds: 75, each: 25, safe: 4}]
 task: |
-  Last week, a firewall rule kept KEDA from reading the queue for a whole morning. The shop itself was fine and took orders, but `worker`
+  In another cluster, a firewall rule once kept KEDA from reading the queue for a whole morning. The shop itself was fine and took orders, but `worker`
   happened to be at zero, and stayed there. Prepare for the next time. A worker needs three seconds for a print, and every worker costs money.
 
   The `spec` of a ScaledObject can have a `fallback` for this case, with two fields:

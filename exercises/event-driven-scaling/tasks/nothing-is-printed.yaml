@@ -6,7 +6,7 @@ variables:
   - {name: address, service: queue, address: "queue:6379", variable: REDIS_PASSWORD, list: orders, key: address, old: "queue:6379", new: "queue.default:6379"}
   - {name: password, service: redis, address: "redis.default:6379", variable: STAFF_PASSWORD, list: orders, key: passwordFromEnv, old: STAFF_PASSWORD, new: REDIS_PASSWORD}
 task: >-
-  Since Theo set up autoscaling last night, twelve customers have ordered, and none has got a print. No Pod has crashed. This
+  Since Theo set up autoscaling, twelve customers have ordered, and none has got a print. No Pod has crashed. This
   command prints the length of a list in Redis: `kubectl exec deployment/redis -- redis-cli -a not-for-git llen LIST`
 stage: prints
 addons: [keda]

@@ -8,8 +8,8 @@ variables:
   job: [watchdog, heartbeat, patrol]
   failures: [3, 4, 2]
 task: |
-  The CronJob `$(job)` requests the gallery every half hour. Last week, the shop was down during the night, and in the morning only the last
-  failed test was left, so nobody could tell how the trouble had begun. Theo also suspends the CronJob for days at a time. It then
+  The CronJob `$(job)` requests the gallery every half hour. If the shop is down during the night, only the last failed test is left
+  in the morning, so nobody can tell how the trouble began. Theo also suspends the CronJob for days at a time. It then
   starts no Jobs, and its old ones stay. Change the manifest, but do not suspend it yourself.
 stage: front-page
 cluster: {nodes: 1}

@@ -5,7 +5,7 @@ variables:
   - {name: service, object: service/web, shop: web-settings, copy: settings}
   - {name: settings, object: configmap/settings, shop: settings, copy: preview-settings}
 task: >-
-  Last Friday, someone deleted the Deployment `preview`, a test copy of the shop, and the real shop went down with it. Everything was restored as
+  Someone deleted the Deployment `preview`, a test copy of the shop, and the real shop went down with it. Everything has just been restored as
   it had been, and tonight `preview` will be deleted again. `kubectl edit` lets you change any object.
 stage: front-page
 cluster: {nodes: 1}

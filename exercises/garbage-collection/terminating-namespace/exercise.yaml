@@ -1,4 +1,4 @@
-title: Reopen last year's campaign
+title: Reopen the campaign
 type: exercise
 minutes: 15
 objectives:
@@ -9,7 +9,7 @@ variables:
   key: [invoices, orders, vouchers]
   total: ["1200", "4750", "860", "9315"]
 task: |
-  This year's campaign shop should open today at `http://web.$(team)`, but `campaign.yaml` cannot be applied. Last year's namespace `$(team)`
+  The new campaign shop should open today at `http://web.$(team)`, but `campaign.yaml` cannot be applied. The previous campaign's namespace `$(team)`
   was deleted ten minutes ago, and is still `Terminating`.
 
   The cluster used to run a backup tool. Before a ConfigMap with the tool's finalizer was removed, the tool copied it to the namespace
@@ -76,7 +76,7 @@ rules:
 goals:
 - id: deleted
   points: 5
-  goal: Nothing remains of last year's namespace, and visitors see the gallery at `http://web.$(team)`.
+  goal: Nothing remains of the old namespace, and visitors see the gallery at `http://web.$(team)`.
   feedback: A namespace is removed only after all of its objects. Read its conditions.
   expect:
   - field: {kind: Namespace, name: $(team), path: status.phase, equals: Active}
@@ -116,7 +116,7 @@ goals:
   - Select Undo, and remove the finalizer only from the object in `$(team)`.
 
 takeaway: >-
-  The campaign is open, and last year's figures are in the archive. A finalizer stands for work that somebody still has to do. Removing it is
+  The campaign is open, and the previous campaign's figures are in the archive. A finalizer stands for work that somebody still has to do. Removing it is
   safe only after you have done that work yourself, or know that nobody needs it.
 solution: |
   kubectl create configmap $(key) -n archive --from-literal=total=$(total)

@@ -11,7 +11,7 @@ task: |
   `role: $(role)` **and** its namespace has the label `partner: $(partner)`. More such namespaces will follow. The only other client of
   `albums` is the shop's own `web`.
 
-  Mira wrote the policy in the editor for that. Last night, an agency's `blog` replaced a picture, and so did a Pod in the shop's namespace.
+  Mira wrote the policy in the editor for that. Even so, an agency's `blog` has replaced a picture, and so has a Pod in the shop's namespace.
 stage: gallery-on-volume
 cluster: {nodes: 1}
 panels: [Connections+focus=albums, Shop]

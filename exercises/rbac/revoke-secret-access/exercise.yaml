@@ -38,7 +38,7 @@ task: |
   The staff password has turned up in a ticket that Ann wrote. She is in the group `$(group)`, which was never meant to read Secrets. Its work
   is to list the shop's Pods in `default`, to read their logs, and to list the nodes.
 
-  The roles and bindings have grown over two years, and the groups `developers` and `platform` depend on some of them. Correct them, for example
+  The roles and bindings were written by several people, and the groups `developers` and `platform` depend on some of them. Correct them, for example
   with `kubectl edit`. To test as Ann, add `--as=ann --as-group=$(group)` to a command.
 stage: front-page
 cluster: {nodes: 1}

@@ -18,7 +18,7 @@ variables:
     fix: kubectl set serviceaccount deployment/pipeline releaser
     why: The Pod does not use the ServiceAccount that has the permission.
 task: >-
-  Version 2.0 should have gone out this morning, but the visitors still see the old design. Theo has narrowed the pipeline's permissions with a Role and a binding, both named
+  Version 2.0 should have gone out by now, but the visitors still see the old design. Theo has narrowed the pipeline's permissions with a Role and a binding, both named
   `release`. You can change any object with `kubectl edit`. The terminal shows the pipeline's rehearsal: with `--dry-run=server`,
   the API server checks a change without making it.
 stage: safe-front-page

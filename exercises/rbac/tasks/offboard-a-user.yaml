@@ -25,7 +25,7 @@ variables:
     bindings: $(binding)
     shared: {name: $(binding), role: secret-reader, user: ann}
     readers: {pods: kim, secrets: ann}
-task: The contractor `$(user)` helped to build the shop, and left on Friday. Theo has deleted the binding `$(user)`, but the contractor can still get in. Find out how.
+task: The contractor `$(user)` helped to build the shop, and has now left. Theo has deleted the binding `$(user)`, but the contractor can still get in. Find out how.
 stage: front-page-in-namespace
 cluster: {nodes: 1}
 panels: [Roles, Permissions]

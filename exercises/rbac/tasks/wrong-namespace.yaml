@@ -4,7 +4,7 @@ variables:
   group: [developers, designers, testers]
   copy: [staging, testing, preview]
 task: >-
-  The group `$(group)` works on a copy of the shop in the namespace `$(copy)`. On Friday, Kim wanted to stop that copy, forgot
+  The group `$(group)` works on a copy of the shop in the namespace `$(copy)`. Kim wanted to stop that copy, forgot
   `-n $(copy)`, and closed the real shop in `default`. Find out why that was possible, and rearrange the permissions. You can use commands or
   `access.yaml`. Test with `--as=kim --as-group=$(group)`.
 stage: safe-front-page

@@ -1,6 +1,6 @@
 title: Undo two bad upgrades
 type: diagnosis
-task: The front page, a release in some namespace, was upgraded twice last night. Return it to the newest revision that showed `Spring sale` and ran.
+task: The front page, a release in some namespace, has just been upgraded twice. Return it to the newest revision that showed `Spring sale` and ran.
 setup:
 - shell: helm repo add course https://charts.k8scourse.example
 - kubectl: run client --image=busybox:1.37 -- sleep infinity

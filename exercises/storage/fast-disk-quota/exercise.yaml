@@ -11,7 +11,7 @@ variables:
   - {now: 50Gi, more: 30Gi, all: 80Gi, mebibytes: 81920Mi, decimal: 80G}
   - {now: 40Gi, more: 60Gi, all: 100Gi, mebibytes: 102400Mi, decimal: 100G}
 task: |
-  Last month, somebody put an archive on the StorageClass `$(gold)`, which is meant for the database, and the bill tripled. Give the shop's
+  In another cluster, somebody put an archive on the StorageClass `$(gold)`, which is meant for the database, and the bill tripled. Give the shop's
   namespace, `default`, a budget for that class: what it has now, and $(disk.more) more for Redis to grow. The pictures must be free to
   grow on the other class. The ResourceQuota in the editor is Theo's first draft.
 stage: orders-on-volume

@@ -20,7 +20,7 @@ variables:
     fix: kubectl patch deployment albums --type=json -p '[{"op":"replace","path":"/spec/template/spec/containers/0/volumeMounts/0/mountPath","value":"/data"}]'
     mount: /date
 task: >-
-  After last night's maintenance, every Pod is ready, but the gallery is empty. One of its seven pictures came from a customer's wedding,
+  Maintenance has just ended. Every Pod is ready, but the gallery is empty. One of its seven pictures came from a customer's wedding,
   and the photographer has no copy. Find the pictures, and bring them back.
 stage: gallery-on-volume
 cluster: {nodes: 1}

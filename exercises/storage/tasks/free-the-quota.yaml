@@ -75,7 +75,7 @@ goals:
   hints:
   - Read the events in `kubectl describe statefulset $(name)`.
   - "`kubectl describe pvc` has a line `Used By` for each claim."
-  - A StatefulSet that was deleted long ago has left a claim behind.
+  - A deleted StatefulSet has left a claim behind.
 - goal: No claim that a Pod uses has been deleted, and visitors see the gallery.
   after: [1]
   expect:
@@ -84,7 +84,7 @@ goals:
   hints:
   - Select Undo, and delete only a claim whose `Used By` in `kubectl describe pvc` is `<none>`.
 takeaway: >-
-  The third replica has its disk. The claim that sounded like a leftover had the whole gallery, and the real one came from a StatefulSet that was deleted long ago.
+  The third replica has its disk. The claim that sounded like a leftover had the whole gallery, and the real one came from a StatefulSet that no longer exists.
   At work, also ask the owner first. The claim of a CronJob, or of a database that is scaled to zero, looks just as unused.
 solution: kubectl delete pvc data-trial-0
 walkthrough:

@@ -3,7 +3,7 @@ type: discovery
 variables:
   name: [keep-open, storefront, always-on]
 task: >-
-  `n1` needs a new kernel tonight, and has the shop's only Pod. Theo's `kubectl drain` ran for an hour, and he gave up. Find out why. The other
+  `n1` needs a new kernel tonight, and has the shop's only Pod. Theo's `kubectl drain` did not finish, and he gave up. Find out why. The other
   node has room, and the budget `$(name)` must stay as it is.
 stage: safe-front-page
 cluster: {nodes: [n1, {name: n2, unschedulable: true}]}

@@ -15,7 +15,7 @@ variables:
   - {fault: "label nodes n2 --overwrite pool=old", fix: "label nodes n2 --overwrite pool=fast"}
   tag: ["8", "9", "10"]
 task: |
-  Yesterday, all three goals were met. Today, none of them is, and each has a different cause.
+  All three goals were met until a few minutes ago. Now none of them is, and each has a different cause.
 starter: |
   # kubectl ...
 opening:
@@ -98,7 +98,7 @@ goals:
   - Run `kubectl $(node.fix)`.
 - id: prints
   points: 4
-  goal: The Deployment `prints` has one running Pod, with the same image as yesterday.
+  goal: The Deployment `prints` has one running Pod, with the same image as before.
   explanation: "`prints` runs its previous image again."
   feedback: Read the Pod's events and the rollout history.
   expect:
@@ -126,7 +126,7 @@ walkthrough:
   shows: ["pool=", "Taints:"]
 - fix: Restore the node.
   run: kubectl $(node.fix)
-- diagnose: The older ReplicaSet of `prints` has yesterday's image.
+- diagnose: The older ReplicaSet of `prints` has the previous image.
   minutes: 0
   run: kubectl get replicasets -o wide
   shows: prints:7

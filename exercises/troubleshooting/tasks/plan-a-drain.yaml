@@ -1,7 +1,7 @@
 title: Plan tonight's drain
 type: practice
 task: >-
-  The print lab will upgrade `worker-2` tonight. Last month, such a drain hung for an hour. Rehearse it on the copy, and find the commands
+  The print lab will upgrade `worker-2` tonight. Such a drain has hung before. Rehearse it on the copy, and find the commands
   with which it finishes. The team that owns the namespace `billing` asks you to leave its objects as they are.
 cluster: {export: print-lab}
 panels: [Cluster+node-labels]
