@@ -122,7 +122,7 @@ class OutcomeFinder:
         if any(fact.aspect == "variable" for fact in intent.facts) and any(
             not one.startswith("Pod") for one in sources
         ):
-            yield "runs with the current values of its variables", {"restarted": True}, []
+            yield "runs with the current values of its environment variables", {"restarted": True}, []
         for fact, value in intent.facts.items():
             if fact.aspect == "volume" and str(value).startswith(_CLAIMS):
                 clause = f"keeps the files in `{fact.name}` when a Pod is replaced"
