@@ -60,8 +60,9 @@ class ValidationReport:
     right_answers: int = 0
     wrong_answers: int = 0
     rewrites: int = 0
-    weaker_designs: int = 0
-    harmful_mutants: int = 0
+    """The number of rewrites and equivalent designs that earned full points."""
+    harmful_answers: int = 0
+    """The number of weaker designs and harmful mutants that lost points."""
     mutants: int = 0
     """The number of mutants tested."""
     all_mutants: int = 0
@@ -80,15 +81,21 @@ class ValidationReport:
     def __str__(self) -> str:
         if not self.right_answers:  # an exam, or an exercise whose solution fails
             return f"{self.task}: {pluralize(self.variants, 'variant')}"
-        refused = self.mutants - self.equivalent - len(self.survivors)
-        return (
-            f"{self.task}: {pluralize(self.variants, 'variant')}, "
-            f"{pluralize(self.right_answers, 'correct answer')} accepted, "
-            f"{pluralize(self.rewrites, 'rewrite')} tested, {pluralize(self.weaker_designs, 'weaker design')} tested, "
-            f"{pluralize(self.harmful_mutants, 'harmful mutant')} tested, "
-            f"{pluralize(self.wrong_answers, 'wrong answer')} caught, {refused} of {self.mutants} mutants rejected, "
-            f"{self.equivalent} equivalent" + (f", {len(self.survivors)} survived" if self.survivors else "")
-        )
+        accepted = self.right_answers + self.rewrites
+        rejected_mutants = self.mutants - self.equivalent - len(self.survivors)
+        derived = self.harmful_answers + rejected_mutants
+        results = [
+            pluralize(self.variants, "variant"),
+            f"{pluralize(accepted, 'correct answer')} accepted",
+            f"{pluralize(self.wrong_answers + derived, 'wrong answer')} rejected",
+        ]
+        if derived:
+            results[-1] += f" ({self.wrong_answers} written by you, {derived} made by changing your solution)"
+        if self.equivalent:
+            results.append(f"{pluralize(self.equivalent, 'mutant')} accepted as equivalent")
+        if self.survivors:
+            results.append(f"{pluralize(len(self.survivors), 'mutant')} not rejected")
+        return f"{self.task}: {', '.join(results)}"
 
 
 def variants_of(task: Task, count: int = VARIANTS) -> list[Variant]:
@@ -279,22 +286,23 @@ class _Validator:
     def _check_rewrites(self, variant: Variant) -> None:
         answers = as_answers(self.task, self.solution.solution, variant)
         for name, rewritten in rewrites_of(self.task, answers, combined=self.every > 1):
-            self.report.rewrites += 1
             result = check_answer(self.task, variant, rewritten, phases=PHASES[:1])
+            self.report.rewrites += result.complete
             if not result.complete:
                 self._add_error(f'the rewrite "{name}" does not earn full points\n{result}')
 
     def _check_designs(self, variant: Variant) -> None:
         for mutant, answers in self._mutants(variant, equivalent_designs):
-            self.report.rewrites += 1
-            if not (result := check_answer(self.task, variant, answers, phases=PHASES[:1])).complete:
+            result = check_answer(self.task, variant, answers, phases=PHASES[:1])
+            self.report.rewrites += result.complete
+            if not result.complete:
                 self._add_error(f'the equivalent design "{mutant.change}" does not earn full points\n{result}')
         weaker = list(self._mutants(variant, weaker_designs))
         if self.is_own and self.is_thorough:  # For a built-in exercise, mutation testing is strict about content.
             weaker += self._mutants(variant, decoys)
         for mutant, answers in weaker:
-            self.report.weaker_designs += 1
             result = check_answer(self.task, variant, answers, stops_at_failure=True)
+            self.report.harmful_answers += not result.complete
             if not result.complete or _has_failed_command(result):
                 continue
             if (listed := self._find_equivalent(mutant.change, variant)) is not None:
@@ -304,8 +312,8 @@ class _Validator:
 
     def _check_harmful_mutants(self, variant: Variant) -> None:
         for mutant, answers in list(self._mutants(variant, harmful_mutants))[:: self.every]:
-            self.report.harmful_mutants += 1
             result = check_answer(self.task, variant, answers, stops_at_failure=True)
+            self.report.harmful_answers += not result.complete
             if not result.complete:
                 continue
             if _has_failed_command(result):

@@ -33,6 +33,19 @@ def test_a_good_exercise_is_validated_and_says_what_was_validated(tmp_path: Path
     assert (found.variants, found.right_answers, found.wrong_answers, found.rewrites) == (2, 4, 6, 6)
 
 
+def test_the_summary_says_what_happened_to_each_kind_of_answer() -> None:
+    report = ValidationReport("a/b", variants=5, right_answers=10, rewrites=30, wrong_answers=5)
+    assert str(report) == "a/b: 5 variants, 40 correct answers accepted, 5 wrong answers rejected"
+    report.harmful_answers = 40
+    report.mutants = 13
+    report.equivalent = 2
+    report.survivors = ["drop spec.replicas"]
+    assert str(report).endswith(
+        "55 wrong answers rejected (5 written by you, 50 made by changing your solution), "
+        "2 mutants accepted as equivalent, 1 mutant not rejected"
+    )
+
+
 def test_variants_differ(small: Task) -> None:
     variants = variants_of(small)
     assert sorted(variant.values["key"] for variant in variants) == ["fpga", "gpu"]
