@@ -17,7 +17,7 @@ from k8scourse.grading.scores.final_grades import FinalGrades
 from k8scourse.tasks.exams.model import Exam
 from k8scourse.tasks.model import Task
 
-_WITHHELD = "so comments and answer keys are withheld"
+_WITHHELD = "comments and answer keys are withheld from these learners"
 
 
 class Embargo:
@@ -66,9 +66,11 @@ class Embargo:
 
     def _reason(self, learner: str) -> str:
         if learner in self._endless:
-            return f"an extension has no end, {_WITHHELD} (add `due` to the assignment, or write the extension's date)"
-        who = "can" if learner in self._with_time else "a member of their group can"
-        return f"{who} still hand in, {_WITHHELD} (grade again after that)"
+            remedy = "add `due` to the assignment, or write the extension's date"
+            return f"{_WITHHELD}, because their extension has no end ({remedy})"
+        if learner in self._with_time:
+            return f"{_WITHHELD}, because they can still hand in (grade again after their deadline)"
+        return f"{_WITHHELD}, because a member of their group can still hand in (grade again after that deadline)"
 
 
 def placeholder(name: str) -> str:

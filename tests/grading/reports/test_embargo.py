@@ -48,7 +48,7 @@ def test_hidden_goals_and_comments_go_out_only_after_the_learners_own_deadline(c
     assert in_archive() == [True, False]
     assert WITHHELD in sent("ada") and "n2" not in sent("ada") and "Use n2." in sent("bob")
     assert list(course.column("moodle-grades.csv", "Identifier", "Feedback comments").values()) == ["", "Use n2."]
-    assert "are withheld (grade again after that): ada" in course.attention
+    assert "they can still hand in (grade again after their deadline): ada" in course.attention
     monkeypatch.setattr(history, "clock", lambda: datetime(2031, 1, 3, tzinfo=UTC))
     course.grade()
     assert in_archive() == [False, False] and "Use n2." in sent("ada")
@@ -61,7 +61,7 @@ def test_one_members_extension_holds_back_the_reports_of_the_whole_group(course)
     assert course.grade()["bob"] == "1"
     assert in_archive() == [True] and WITHHELD in sent("bob")
     assert (
-        "group can still hand in, so comments and answer keys are withheld (grade again after that): bob"
+        "a member of their group can still hand in (grade again after that deadline): bob"
         in course.attention
     )
 
@@ -107,4 +107,4 @@ def test_an_extension_counts_without_a_due_date_and_makes_nobody_late(course, ex
     assert course.grade() == {"ada": "", "bob": "3"}
     assert in_archive() == [True, is_withheld]
     assert "late" not in course.attention
-    assert ("an extension has no end" in course.attention) == (extension == "3d")
+    assert ("their extension has no end" in course.attention) == (extension == "3d")
