@@ -12,7 +12,7 @@ from k8scourse.grading.classroom.written import GradedItem
 from k8scourse.grading.gradebook.history import GradebookChange, HistoryEntry
 from k8scourse.grading.gradebook.rows import Row
 from k8scourse.grading.sanitize import digest, printable
-from k8scourse.grading.scores.final_grades import FinalGrade, GradeOverride, points_text
+from k8scourse.grading.scores.final_grades import FinalGrade, GradeOverride, score_text
 from k8scourse.grading.scores.grades import Grade
 from k8scourse.grading.scores.repairs import RepairDecisions, decided_grade, doubted_goals
 from k8scourse.upgrades.course_folder import upgraded_result
@@ -85,7 +85,7 @@ def columns(record: FinalGrade | GradeOverride | GradebookChange) -> Row:
 
 def format_final_grade(mark: FinalGrade) -> str:
     """Format a final grade for the change history."""
-    return f"{points_text(mark)} of {mark.points}{'' if mark.counts else ', does not count'}"
+    return f"{score_text(mark)}{'' if mark.counts else ', does not count'}"
 
 
 def history_entry_from_row(row: Mapping[str, Any]) -> HistoryEntry:

@@ -14,7 +14,7 @@ from k8scourse.grading.review.assignment import Answer, AssignmentReview, Place
 from k8scourse.grading.review.exam_goals import DECISION_KEYS, diff_listing, goal_cards
 from k8scourse.grading.review.grade_form import Fields, deduction_forms, grade_form, saved_fields, settle_form
 from k8scourse.grading.review.layout import Site, display_name
-from k8scourse.grading.scores.final_grades import points_text
+from k8scourse.grading.scores.final_grades import points_text, score_text
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.tasks.model import Task
 from k8scourse.views.drawing.markup import fragment
@@ -99,7 +99,7 @@ def saved_notice(site: Site, review: AssignmentReview, *, in_queue: bool = True)
     final = answer.final
     notes = "".join(f" ({note})" for note in final.notes)
     back = element("a", "Change it", href=site.answer_url(answer.place, in_queue=in_queue), data_key="u")
-    text = f", {answer.item.title}: {points_text(final)} of {final.points}{notes}. "
+    text = f", {answer.item.title}: {score_text(final)}{notes}. "
     return element("p", "✔ Saved. ", display_name(answer.person), text, back, role="status", class_="saved")
 
 
@@ -125,7 +125,7 @@ def _status(review: AssignmentReview, answer: Answer) -> Iterator[Html]:
     if final.earned is None:
         yield element("p", final.state.capitalize(), class_="score pending")
     else:
-        yield element("p", f"{points_text(final)} of {final.points}", class_="score")
+        yield element("p", score_text(final), class_="score")
     reasons = [
         final.attention,
         grade.reason if grade.earned is None and grade.status != "written" else "",

@@ -310,6 +310,11 @@ def points_text(mark: FinalGrade | Grade) -> str:
     return f"{mark.earned:g}"
 
 
+def score_text(mark: FinalGrade) -> str:
+    """Format a grade as in "4 of 6", or return its state if it has no number."""
+    return mark.state if mark.earned is None else f"{mark.earned:g} of {mark.points}"
+
+
 def _best_attempt(scored: Sequence[_Scored]) -> FinalGrade:
     """Return the earliest best attempt, or a pending one that may be better."""
     graded = [one.mark for one in scored if one.mark.earned is not None]

@@ -87,12 +87,12 @@ def group(url: str, root: Path) -> Iterator[Class]:
 def test_overrides_survive_regrading_and_appear_in_the_history(group) -> None:
     assert group.grade(graded("ada", 1), graded("bob", None, status="not graded")) == [
         "ada:  -> 1 of 3",
-        "bob:  -> pending of 3",
+        "bob:  -> pending",
     ]
     because = replace(TESS, why="the question was unclear")
     group.book.override("ada", PLACE_ID, because, earned=2.5, comment=None)
     group.book.override("ada", PLACE_ID, because, earned=None, comment="Well argued.")
-    assert group.grade(graded("ada", 0), graded("bob", 3)) == ["ada: 1 of 3 -> 2.5 of 3", "bob: pending of 3 -> 3 of 3"]
+    assert group.grade(graded("ada", 0), graded("bob", 3)) == ["ada: 1 of 3 -> 2.5 of 3", "bob: pending -> 3 of 3"]
     mark = next(group.book.final_grades(["ada"])).marks[0]
     assert (mark.earned, mark.comment, mark.notes) == (2.5, "Well argued.", ("set manually; previously 0",))
     assert [
@@ -118,7 +118,7 @@ def test_an_answer_that_a_later_collection_lacks_is_pending_until_it_returns(gro
     group.grade(graded("ada", 2))
     group.grade(graded("ada", 0, status="missing"), graded("bob", 0, status="missing"))
     assert (group.mark("ada"), group.mark("bob")) == (None, 0)
-    assert group.grade(graded("ada", 2)) == ["ada: pending of 3 -> 2 of 3"]
+    assert group.grade(graded("ada", 2)) == ["ada: pending -> 2 of 3"]
 
 
 def test_the_best_attempt_counts_across_grading_runs(group) -> None:
