@@ -95,7 +95,7 @@ def _task(name: str, mistakes: Sequence[str], folder: Path) -> Iterator[Text]:
     task = find_task(name)
     solution = load_solution(task)
     yield Text(name, task.raw["task"])
-    for text in _wording([task.raw, task.solution]):
+    for text in wording([task.raw, task.solution]):
         yield Text(name, text)
     answers = [*mistakes, *(wrong.answer for wrong in solution.wrong), solution.solution]
     for number, answer in enumerate(["", *answers]):
@@ -110,16 +110,16 @@ def _task(name: str, mistakes: Sequence[str], folder: Path) -> Iterator[Text]:
         yield from _pictures(view, f"{name}, answer {number}")
 
 
-def _wording(value: Any, key: str = "") -> Iterator[str]:
+def wording(value: Any, key: str = "") -> Iterator[str]:
     """Yield the sentences in a task's definition, for all of its variants."""
     if isinstance(value, str) and key in _WORDING_KEYS and not value.startswith("kubectl "):
         yield value
     elif isinstance(value, Mapping):
         for name, item in value.items():
-            yield from _wording(item, name)
+            yield from wording(item, name)
     elif isinstance(value, list | tuple):
         for item in value:
-            yield from _wording(item, key)
+            yield from wording(item, key)
 
 
 def _feedback(card: Mapping[str, Any], place: str) -> Iterator[Text]:
