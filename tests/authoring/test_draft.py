@@ -2,8 +2,10 @@
 
 from __future__ import annotations
 
+import csv
 import re
 import shlex
+import shutil
 import subprocess
 import sys
 import zipfile
@@ -24,7 +26,7 @@ pytestmark = pytest.mark.slow
 TUTORIAL = (Path(__file__).parents[2] / "docs" / "first-exercise.md").read_text("utf-8")
 BLOCKS = re.findall(r"```\w+\n(.*?)```", TUTORIAL, re.DOTALL)
 START, SCRIPT, DRAFT, GOALS, TASK, WRONG, ALTERNATIVE = BLOCKS[1:8]
-VARIABLES, HIDDEN_GOAL, VALIDATE, TRY_WRONG_ANSWERS, TRY_ANSWER = BLOCKS[8:]
+VARIABLES, HIDDEN_GOAL, VALIDATE, TRY_WRONG_ANSWERS, TRY_ANSWER, TRY_GRADING = BLOCKS[8:]
 CHECK, NBVAL = VALIDATE.splitlines()
 FOLDER = Path("exercises/apps/publish-web")
 
@@ -101,6 +103,18 @@ def test_the_tutorial_varies_the_exercise_hides_a_goal_and_tries_answers(monkeyp
     assert run(TRY_ANSWER) == 0
     printed = capsys.readouterr().out
     assert "Score: 4 of 4 points" in printed and "3 of 3 points; your instructor checks 1 more" in printed
+
+    Path("secret.txt").write_text("0123456789abcdef" * 4)  # With this secret, Ada's port is not 8080.
+    settings = Path("course.yaml").read_text().replace("[deployments/", "[apps/publish-web, deployments/")
+    Path("course.yaml").write_text(re.sub(r" +due: .*\n", "", settings, count=1))
+    assign, make_folder, copy_answer, grade_class = TRY_GRADING.splitlines()
+    assert run(assign) == 0
+    Path(make_folder.split()[-1]).mkdir(parents=True)
+    shutil.copy(*copy_answer.split()[1:])
+    assert run(grade_class) == 0
+    ada, _ = csv.DictReader(Path("grades/homework/final-grades.csv").read_text("utf-8-sig").splitlines())
+    assert ada["state"] == "final" and 0 < float(ada["apps/publish-web"]) < 4
+    assert "Where you lost points" in Path("grades/homework/reports/ada.html").read_text("utf-8")
 
 
 @pytest.mark.fast
