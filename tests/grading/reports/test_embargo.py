@@ -60,10 +60,7 @@ def test_one_members_extension_holds_back_the_reports_of_the_whole_group(course)
     course.submit({"Red_7_assignsubmission_file/a.ipynb": course.notebook("ada", 1)})
     assert course.grade()["bob"] == "1"
     assert in_archive() == [True] and WITHHELD in sent("bob")
-    assert (
-        "a member of their group can still hand in (grade again after that deadline): bob"
-        in course.attention
-    )
+    assert "a member of their group can still hand in (grade again after that deadline): bob" in course.attention
 
 
 @pytest.mark.parametrize("is_hidden", [True, False])
