@@ -91,6 +91,29 @@ def test_the_guides_test_fails_only_for_a_node_whose_loss_is_an_outage() -> None
         names["test_we_survive_the_loss_of_a_node"]("worker-1")
 
 
+@pytest.mark.usefixtures("empty_folder")
+def test_the_guides_test_fails_if_another_workload_reaches_the_database():
+    [command] = fences(guide("your-own-cluster"), "sh")
+    [code] = fences(guide("your-own-cluster"), "python")
+    names = {}
+    exec(code, names)  # our own file
+    cluster = Cluster(nodes=1)
+    cluster.shell("kubectl run db --image=redis --port=6379 --expose; kubectl run api --image=nginx")
+    cluster.shell(f"kubectl run blog --image=nginx; sleep 30; {command}")
+    with pytest.raises(AssertionError):
+        names["test_only_the_api_reaches_the_database"]()
+    cluster.apply("""
+apiVersion: networking.k8s.io/v1
+kind: NetworkPolicy
+metadata: {name: db}
+spec:
+  podSelector: {matchLabels: {run: db}}
+  ingress: [{from: [{podSelector: {matchLabels: {run: api}}}]}]
+""")
+    cluster.shell(command)
+    names["test_only_the_api_reaches_the_database"]()
+
+
 def test_the_guide_and_the_sandbox_export_the_same_kinds() -> None:
     [command] = fences(guide("your-own-cluster"), "sh")
     dialog = (ROOT / "js/src/workbench/cluster-copy.js").read_text(encoding="utf-8")
