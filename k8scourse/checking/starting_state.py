@@ -53,6 +53,18 @@ class _OptionKey:
     scenario: Scenario = field(compare=False)
 
 
+@dataclass(frozen=True, slots=True)
+class _Beginning:
+    """A new cluster and the first actions on it. As a cache key, it is equal for all tasks that begin in this way."""
+
+    inputs: str
+    max_steps: int
+    is_export_authoritative: bool
+    has_managed_fields: bool
+    setup: _Key = field(compare=False)
+    do: Sequence[LocatedValue] = field(compare=False)
+
+
 def _key(task: Task, instance: TaskInstance, do: Sequence[LocatedValue]) -> _Key:
     return _Key(task, json.dumps([instance.config, _values(instance.given), _values(do)]), instance)
 
@@ -73,16 +85,44 @@ def _values(items: Iterable[LocatedValue]) -> list[Any]:
 
 @lru_cache(maxsize=64)
 def _starting_state(key: _Key) -> AnswerBackend:
-    task = key.task
     instance = key.instance
-    backend = AnswerBackend.with_max_steps(instance.config, DEFAULT_MAX_STEPS * task.max_steps_factor)
-    # A lesson about the recorded export shows what a copy cannot know. A task needs verdicts.
-    if instance.goals or isinstance(instance.config.get("export"), list):
-        backend.cluster.control.make_export_authoritative()
-    backend.managed_fields = task.mentions("managedFields")
-    _set_up(key, backend, instance.do[: first_answer_index(instance)], instance.given)
+    setup = instance.do[: first_answer_index(instance)]
+    if length := key.task.common_setup_length:
+        backend = _common_state(_beginning(key, setup[:length])).fork()
+        backend.start = backend.cluster
+        _set_up(key, backend, setup[length:])
+    else:
+        backend = _new_state(_beginning(key, setup))
     add_application_data(backend.cluster)
     return backend
+
+
+def _beginning(key: _Key, do: Sequence[LocatedValue]) -> _Beginning:
+    instance = key.instance
+    return _Beginning(
+        inputs=_key(key.task, instance, do).inputs,
+        max_steps=DEFAULT_MAX_STEPS * key.task.max_steps_factor,
+        # A lesson about the recorded export shows what a copy cannot know. A task needs verdicts.
+        is_export_authoritative=bool(instance.goals) or isinstance(instance.config.get("export"), list),
+        has_managed_fields=key.task.mentions("managedFields"),
+        setup=key,
+        do=do,
+    )
+
+
+def _new_state(beginning: _Beginning) -> AnswerBackend:
+    instance = beginning.setup.instance
+    backend = AnswerBackend.with_max_steps(instance.config, beginning.max_steps)
+    if beginning.is_export_authoritative:
+        backend.cluster.control.make_export_authoritative()
+    backend.managed_fields = beginning.has_managed_fields
+    _set_up(beginning.setup, backend, beginning.do, instance.given)
+    return backend
+
+
+@lru_cache(maxsize=4)
+def _common_state(beginning: _Beginning) -> AnswerBackend:
+    return _new_state(beginning)
 
 
 def deployed_state(task: Task, files: Mapping[str, str], instance: TaskInstance | None = None) -> AnswerBackend:

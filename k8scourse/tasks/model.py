@@ -319,6 +319,11 @@ class Task:
         """The multiple of the usual step limit that this task gets."""
         return self.raw.get("max_steps_factor", _SHIPPING_STEPS_FACTOR if self.policy.ships_program else 1)
 
+    @property
+    def common_setup_length(self) -> int:
+        """How many of the first setup actions other tasks have too. Later actions must not use their responses."""
+        return 0
+
     @cached_property
     def version(self) -> str:
         """A 12-digit hexadecimal hash of the starting state, the goals and the rules. Rewording keeps it."""

@@ -70,6 +70,10 @@ class Incident(Exam):
     pool: Mapping[str, ShopFault] = field(repr=False)
     distraction: str = ""
 
+    @property
+    def common_setup_length(self) -> int:
+        return len(self.shop.setup)
+
     def shop_faults(self, variant: Variant) -> list[ShopFault]:
         """Return the entries of the pool that a variant has. Raises LookupError if one no longer exists."""
         return [self.pool[name] for name in variant.values[_VARIABLE].split()]
