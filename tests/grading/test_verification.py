@@ -11,6 +11,7 @@ import pytest
 from k8scourse.cli.main import main
 from k8scourse.grading import verification
 from k8scourse.grading.classroom.course import load_course
+from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.handouts import hand_out
 from k8scourse.tasks import model
 
@@ -93,11 +94,15 @@ def test_workers_give_the_handout_that_one_process_gives(monkeypatch) -> None:
     enroll(6)
     monkeypatch.setattr(os, "process_cpu_count", lambda: 2)
     monkeypatch.setattr(verification, "_JOBS_PER_WORKER", 1)
-    with monkeypatch.context() as patch:
-        patch.delattr(verification, "tolerated_keys")  # Only a worker still has it.
-        assert assign("homework") == 0
-    from_workers = entries("homework")
+    run_here = []
+    run = verification.tolerated_keys
+    monkeypatch.setattr(verification, "tolerated_keys", lambda task, one: run_here.append(one) or run(task, one))
+    assert assign("homework") == 0
     loaded = load_course(Path(), "homework")
+    (task,) = loaded.assignments["homework"].exercises
+    first = variant_for(task, loaded.learners[0].id, loaded.secret)
+    assert first.values not in [variant.values for variant in run_here]
+    from_workers = entries("homework")
     hand_out(loaded, loaded.assignments["homework"])
     assert entries("homework") == from_workers
 

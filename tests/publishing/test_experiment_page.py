@@ -13,6 +13,7 @@ import pytest
 from k8scourse.cli.main import main
 from k8scourse.content.loader import experiment_ids, find_experiment
 from k8scourse.course.experiments.experiment import Experiment
+from k8scourse.publishing import experiment_page
 from k8scourse.publishing.experiment_page import Recording, experiments_file, record_all
 from k8scourse.widgets.experiment import ExperimentWidget
 
@@ -60,8 +61,11 @@ def test_workers_record_what_one_process_records(tmp_path: Path, monkeypatch: py
     monkeypatch.chdir(tmp_path)
     monkeypatch.setattr("os.process_cpu_count", lambda: 2)
     monkeypatch.setattr("k8scourse.cli.presenting._EXPERIMENTS_PER_WORKER", 1)
-    monkeypatch.delattr("k8scourse.publishing.experiment_page._record")  # Only a worker still has it.
+    recorded_here = []
+    record = experiment_page._record
+    monkeypatch.setattr(experiment_page, "_record", lambda task: recorded_here.append(task.id) or record(task))
     assert main(["course", "experiments", *names]) == 0
+    assert recorded_here == names[1:]
     assert Path("experiments.html").read_text("utf-8") == alone
 
 

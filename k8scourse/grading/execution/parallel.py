@@ -5,7 +5,7 @@ from __future__ import annotations
 import os
 import sys
 from collections.abc import Generator, Sequence
-from concurrent.futures import ThreadPoolExecutor
+from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import closing
 from functools import partial
 
@@ -39,15 +39,30 @@ def perform_all(
 
 def _replies(perform: RequestHandler, requests: Sequence[WorkerRequest], per_worker: int) -> Generator[Reply]:
     guarded = partial(_with_failure_as_reply, perform)
-    count = min(os.process_cpu_count() or 1, len(requests) // per_worker)
-    if count < 2:
+    # This process takes one core, because it has already paid for its imports.
+    count = min(os.process_cpu_count() or 1, len(requests) // per_worker) - 1
+    if count < 1:
         yield from map(guarded, requests)
         return
     with closing(WorkerPool(count, _TIMEOUT_SECONDS, perform=guarded)) as pool, ThreadPoolExecutor(count) as threads:
         try:
-            yield from threads.map(partial(_call, pool), requests)
+            futures = [threads.submit(_call, pool, request) for request in requests]
+            yield from _helping(guarded, requests, futures, count)
         finally:
             pool.interrupt()  # After Ctrl-C, the threads must not wait for their requests.
+
+
+def _helping(
+    perform: RequestHandler, requests: Sequence[WorkerRequest], futures: Sequence[Future[Reply]], workers: int
+) -> Generator[Reply]:
+    """Yield the results of *futures*. Instead of waiting for one, perform the requests that no worker has begun."""
+    own_replies: dict[int, Reply] = {}
+    untried = iter(range(workers, len(futures)))
+    for index, future in enumerate(futures):
+        while not future.done() and (other := next(untried, None)) is not None:
+            if futures[other].cancel():
+                own_replies[other] = perform(requests[other])
+        yield own_replies.pop(index) if future.cancelled() else future.result()
 
 
 def _with_failure_as_reply(perform: RequestHandler, request: WorkerRequest) -> Reply:

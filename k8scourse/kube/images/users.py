@@ -5,7 +5,8 @@ Source: containerd pkg/oci/spec_opts.go (WithUser, WithUserID, WithUsername, Wit
 
 from __future__ import annotations
 
-from collections.abc import Iterator
+from collections.abc import Sequence
+from functools import lru_cache
 
 from k8scourse.errors import K8sCourseError
 from k8scourse.kube.shell.tree import Directory, File, Owner, find
@@ -62,11 +63,17 @@ def _resolve_username(user: str, root: Directory | None) -> Owner | None:
     return Owner(int(found[2]), int(found[3]))
 
 
-def _entries(root: Directory, path: str) -> Iterator[list[str]]:
+def _entries(root: Directory, path: str) -> Sequence[Sequence[str]]:
     file = find(root, path)
-    text = file.content or "" if isinstance(file, File) else ""
+    return _parse_entries(file.content or "" if isinstance(file, File) else "", path)
+
+
+@lru_cache(maxsize=32)  # Every start of a container reads these files several times.
+def _parse_entries(text: str, path: str) -> Sequence[Sequence[str]]:
+    entries = []
     for line in text.splitlines():
         entry = line.split(":")
         # passwd has seven fields and group has four; only the first four are used
         if len(entry) > 3 and entry[2].isdigit() and (entry[3].isdigit() or path.endswith("group")):
-            yield entry
+            entries.append(entry[:4])
+    return entries
