@@ -237,8 +237,9 @@ def _boolean(config: Mapping[str, Any], key: str, *, default: bool) -> bool:
 
 
 def _node_list(nodes: int | list[Any]) -> list[Object]:
-    if isinstance(nodes, int) and nodes > MAX_NODES:
-        raise ValueError(f"the simulator runs at most {MAX_NODES} nodes, got {nodes}")
+    count = nodes if isinstance(nodes, int) else len(nodes)
+    if count > MAX_NODES:
+        raise ValueError(f"the simulator runs at most {MAX_NODES} nodes, got {count}")
     entries = [f"n{number}" for number in range(1, nodes + 1)] if isinstance(nodes, int) else nodes
     found: list[Object] = []
     for entry in entries:
@@ -266,7 +267,7 @@ def node_object(entry: Mapping[str, Any], number: int, clock: int) -> Object:
         key: str(parse_quantity(value))
         for key, value in {**DEFAULT_ALLOCATABLE, **(entry.get("allocatable") or {})}.items()
     }
-    pod_cidr = entry.get("podCIDR") or f"10.{244 + number // 256}.{number % 256}.0/24"
+    pod_cidr = entry.get("podCIDR") or _pod_cidr(number)
     spec: Object = {"podCIDR": pod_cidr, "podCIDRs": [pod_cidr]}
     if entry.get("taints"):
         spec["taints"] = [parse_taint(text) for text in entry["taints"]]
@@ -286,6 +287,13 @@ def node_object(entry: Mapping[str, Any], number: int, clock: int) -> Object:
             "nodeInfo": _node_info(name),
         },
     }
+
+
+def _pod_cidr(number: int) -> str:
+    """Return a node's range of Pod addresses. The ranges go from 10.244 up to 10.255, and then down from 10.243."""
+    block = number // 256
+    second = 244 + block if 244 + block <= 255 else 255 - block
+    return f"10.{second}.{number % 256}.0/24"
 
 
 def _conditions(given: Mapping[str, str], clock: int) -> list[Object]:
