@@ -117,6 +117,7 @@ class EventSourcedSession:
                 self.notices.append(notice)
             try:
                 check_limits([*self.action_log.actions, action])
+                self.session.check_steps()
             except ActionError as error:
                 return note(f"This attempt is full: {error}. Select Start over; the attempt is kept.")
             try:

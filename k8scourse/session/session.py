@@ -27,7 +27,7 @@ MAX_SCROLLBACK = 20_000
 """The number of characters of terminal content that are kept."""
 
 MAX_ACTION_STEPS = 20_000
-"""The simulation steps that one action may take, which is enough to start about 1,000 Pods."""
+"""The simulation steps that one action may take, which is enough to start about 2,000 Pods."""
 MAX_SESSION_STEPS = 300_000
 _WAIT_CHUNK = 60
 """The seconds of a long wait that count as one action for the step limit."""
@@ -306,11 +306,15 @@ class Session:
                 return note(action.text)
         return ""
 
+    def check_steps(self) -> None:
+        """Raise ActionError if the session has used up its simulation steps."""
+        limit = MAX_SESSION_STEPS * self.cluster.view.work_factor
+        if self.cluster.view.steps - self.first_step > limit:
+            raise ActionError(f"the actions take more than {limit} simulation steps")
+
     def _renew_limit(self) -> None:
-        factor = self.cluster.view.work_factor
-        if self.cluster.view.steps - self.first_step > MAX_SESSION_STEPS * factor:
-            raise ActionError(f"the actions take more than {MAX_SESSION_STEPS * factor} simulation steps")
-        self.cluster.limit_steps(self.max_action_steps * factor)
+        self.check_steps()
+        self.cluster.limit_steps(self.max_action_steps * self.cluster.view.work_factor)
 
     def _poll(self, seconds: int) -> str:
         output = ""

@@ -119,6 +119,19 @@ def test_an_action_that_would_overfill_the_log_is_not_performed(
     assert list(sandbox.session.files.texts()) == ["a"]
 
 
+def test_an_attempt_without_steps_says_that_it_is_full_and_can_be_undone(
+    tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    monkeypatch.setattr("k8scourse.session.session.MAX_SESSION_STEPS", 5)
+    sandbox = sandbox_in(tmp_path)
+    sandbox.run("kubectl create deployment web --image=nginx --replicas=3")
+    full = sandbox.session
+    assert "This attempt is full: the actions take more than 5 simulation steps" in sandbox.run("ls").stdout
+    assert sandbox.session is full  # The refusal has replayed nothing.
+    assert sandbox.undo()
+    assert sandbox.run("echo room").stdout == "room\n"
+
+
 @pytest.mark.parametrize("cell", ["sleep 1", "echo cell > a"])
 def test_time_or_a_file_from_a_cell_is_a_new_start_that_keeps_the_files_and_the_screen(
     tmp_path: Path, cell: str
