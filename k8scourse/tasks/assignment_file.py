@@ -230,8 +230,10 @@ def parse_assignment(data: Any) -> LearnerAssignment:
 
 def _items(data: Mapping[str, Any], key: str) -> tuple[Item, ...]:
     entries = data.get(key)
-    if not isinstance(entries, list) or len(entries) > MAX_ITEMS:
+    if not isinstance(entries, list):
         raise _invalid(key)
+    if len(entries) > MAX_ITEMS:
+        raise AssignmentError(f"the assignment has {len(entries)} items, and the limit is {MAX_ITEMS}")
     items = []
     for index, entry in enumerate(entries):
         texts = _texts(entry, {"kind": _KINDS[key], **_ITEM_PATTERNS}, f"{key}[{index}].")

@@ -62,3 +62,10 @@ def test_an_invalid_field_of_an_item_is_named(change):
 def test_items_are_limited_and_share_neither_a_file_nor_an_id(items, is_valid):
     assignment = replace(ASSIGNMENT, items=tuple(Item(kind, name, "Title") for kind, name in items))
     assert read_manifest(assignment.to_json()) == (assignment if is_valid else None)
+
+
+def test_too_many_items_are_refused_with_the_limit():
+    items = tuple(Item("task", str(number), "Title") for number in range(MAX_ITEMS + 1))
+    content = write_assignment_file([replace(ASSIGNMENT, items=items)])
+    with pytest.raises(AssignmentError, match="has 501 items, and the limit is 500"):
+        read_assignment_file(content, ASSIGNMENT.learner)

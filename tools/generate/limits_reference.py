@@ -15,7 +15,8 @@ _OPENING = """\
 
 These limits keep a mistake or a hostile file from using up your time and memory. The simulator also enforces
 Kubernetes' own limits, such as the length of a name, which are not listed here.
-A **simulation step** is one piece of work by one component, and starting a Pod takes about 20.
+A **simulation step** is one piece of work by one component. A preview or a command can also make only as many writes
+as it has steps. Starting a Pod takes up to 7 steps and 10 writes.
 A **copy** is the cluster that you [load from an export](your-own-cluster.md)."""
 
 _ROWS = (
@@ -72,17 +73,17 @@ _ROWS = (
     (
         "A shell script or command line",
         "{kube.shell.syntax.MAX_SCRIPT} characters, {kube.shell.limits.MAX_DEPTH} nested calls, "
-        "{kube.shell.kernel.MAX_JOBS} background jobs, and {kube.shell.limits.MAX_STEPS} shell steps. kubectl takes "
-        "{kube.terminal.workstation._CLIENT_STEPS} shell steps, and fewer on a large copy",
+        "{kube.shell.kernel.MAX_JOBS} background jobs, and {kube.shell.limits.MAX_STEPS} shell steps. A command takes "
+        "at least one, and kubectl {kube.terminal.workstation._CLIENT_STEPS} more, or fewer on a large copy",
         "The script stops",
     ),
     (
-        "A pipe, file, variable or output in the shell",
+        "A pipe, file, variable, output or `curl` download in the shell",
         "{kube.shell.limits.MAX_TEXT} characters. In the terminal, it is {cluster.control_plane.CHARACTERS_PER_POD} "
         "for each Pod, or {cluster.export.copy.LISTING_FACTOR} times a copy's objects as JSON, if that is more",
         "The script stops",
     ),
-    ("A download by `curl` or `kubectl`", "{host.workspace.disk.MAX_DOWNLOAD_BYTES:bytes}", "The command fails"),
+    ("A download by `kubectl`", "{host.workspace.disk.MAX_DOWNLOAD_BYTES:bytes}", "The command fails"),
     (
         "A Helm chart",
         "{kube.helm.chart.MAX_FILES} files, {kube.helm.chart.MAX_BYTES:bytes}, {kube.helm.objects.MAX_OBJECTS} "

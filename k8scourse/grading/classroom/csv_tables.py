@@ -74,7 +74,7 @@ def read_table(path: Path, keys: Sequence[str] = ()) -> CsvTable:
     The header is the first row, or a later one if only that has one of the columns *keys*, as in a sheet with a title.
     """
     if path.stat().st_size > MAX_BYTES:
-        raise UnreadableTableError(f"is larger than {MAX_BYTES} bytes")
+        raise UnreadableTableError(f"is larger than {MAX_BYTES >> 20} MiB")
     text, guessed = _decode(path.read_bytes())
     named = _SEPARATOR_LINE.match(text)
     start = named.end() if named else 0

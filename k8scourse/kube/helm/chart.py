@@ -7,6 +7,7 @@ from __future__ import annotations
 
 import posixpath
 import re
+from collections import Counter
 from collections.abc import Iterator
 from dataclasses import dataclass
 from fnmatch import fnmatchcase
@@ -82,12 +83,16 @@ def load_directory(workspace: Workspace, directory: str) -> Chart:
     content: dict[str, bytes] = {}
     pending = workspace.listdir(directory)
     size = 0
-    for count, path in enumerate(pending):
+    counts: Counter[str] = Counter()
+    for path in pending:
         info = workspace.stat(f"{directory}/{path}")
         if any(_matches(pattern, path, info.kind == "directory") for pattern in patterns):
             continue
         size += info.size if info.kind == "file" else 0
-        if count >= MAX_FILES or size > MAX_BYTES:
+        counts[info.kind] += 1
+        if counts["directory"] > MAX_FILES:
+            raise NotSimulatedError(f"a chart with more than {MAX_FILES} folders")
+        if counts["file"] > MAX_FILES or size > MAX_BYTES:
             raise NotSimulatedError(f"a chart with more than {MAX_FILES} files or {MAX_BYTES:,} bytes")
         if info.kind == "directory":
             pending += (f"{path}/{name}" for name in workspace.listdir(f"{directory}/{path}"))

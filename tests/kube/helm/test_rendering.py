@@ -6,7 +6,7 @@ import pytest
 import yaml
 
 from k8scourse import Cluster, HostWorkspace, MemoryWorkspace, Output
-from k8scourse.kube.helm.chart import package_files
+from k8scourse.kube.helm.chart import MAX_FILES, package_files
 from k8scourse.kube.machinery import go_template
 from tests.support.kube.helm import RealHelm
 
@@ -102,3 +102,19 @@ def test_rendering_counts_against_the_budget_of_the_script() -> None:
     cluster = Cluster(nodes=1, workspace=MemoryWorkspace(chart("{{ range 20000 }}{{ end }}")))
     terminal = cluster.terminal(max_script_steps=200)
     assert "step limit" in terminal.run("helm template c; helm template c; helm template c").stderr
+
+
+@pytest.mark.parametrize(
+    ("path", "count", "error"),
+    [
+        ("templates/{}.yaml", MAX_FILES - 1, ""),
+        ("templates/{}.yaml", MAX_FILES, "more than 500 files"),
+        ("{0}/{0}/a", MAX_FILES // 2 + 1, "more than 500 folders"),
+    ],
+)
+def test_files_and_folders_of_a_chart_are_limited_separately(path: str, count: int, error: str) -> None:
+    files = {f"chart/{path.format(number)}": "" for number in range(count)}
+    files["chart/Chart.yaml"] = "{apiVersion: v2, name: chart, version: 1.0.0}"
+    output = Cluster(workspace=MemoryWorkspace(files)).shell("helm template ./chart")
+    assert output.ok == (not error)
+    assert error in output.stderr
