@@ -1,6 +1,6 @@
-"""Undo, memory, and questions about a whole cluster, compared with the previous release.
+"""The first command, Undo, memory, and questions about a whole cluster, compared with the previous release.
 
-Run: python -m benchmarks.against_release [undo] [questions]
+Run: python -m benchmarks.against_release [first_command] [undo] [questions]
 """
 
 from __future__ import annotations
@@ -9,12 +9,16 @@ import json
 import os
 import subprocess
 import sys
+from functools import partial
 from pathlib import Path
+from statistics import median
 
 from benchmarks.baseline import ROOT, baseline_checkout
-from benchmarks.measure import Measurement, report_parts
+from benchmarks.measure import Measurement, alternately, cpu_of_command, report_parts, side_by_side
 
 RELEASE = "the previous release"
+
+STARTUP = "from k8scourse import Cluster; Cluster().kubectl('create deployment web --image=nginx:1.27')"
 
 UNDO = """
 import json, tempfile, time
@@ -110,6 +114,18 @@ def run_in_both(program: str) -> tuple[dict[str, float], dict[str, float]]:
         return run_in(ROOT, program), run_in(baseline, program)
 
 
+def first_command() -> list[Measurement]:
+    """Measure the time until the first command in a new process has run."""
+    startup, bare = alternately(20, *(partial(cpu_of_command, [sys.executable, "-c", code]) for code in (STARTUP, "")))
+    command = [sys.executable, "-c", f"{STARTUP}; import time; print(time.process_time())"]
+    with baseline_checkout() as baseline:
+        now, before = zip(*(side_by_side(command, [ROOT, baseline]) for _ in range(20)), strict=True)
+    return [
+        Measurement("the first command", median(now), RELEASE, median(before)),
+        Measurement("the first command", startup, "a bare Python", bare, limit=40),
+    ]
+
+
 def undo() -> list[Measurement]:
     """Measure Undo and the peak memory in a task."""
     now, before = run_in_both(UNDO)
@@ -128,4 +144,4 @@ def questions() -> list[Measurement]:
 
 
 if __name__ == "__main__":
-    sys.exit(report_parts(undo=undo, questions=questions))
+    sys.exit(report_parts(first_command=first_command, undo=undo, questions=questions))

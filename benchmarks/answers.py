@@ -1,7 +1,10 @@
-"""Benchmark answers: correct and incorrect answers from the solution files, varied per learner."""
+"""A class for the benchmarks: its course, and answers from the solution files, varied per learner."""
 
 from __future__ import annotations
 
+import json
+from collections.abc import Sequence
+from pathlib import Path
 from typing import Any
 
 from k8scourse.content.loader import load_solution
@@ -9,11 +12,25 @@ from k8scourse.kube.machinery.yaml import ManifestError, dump_yaml, read_documen
 from k8scourse.tasks.model import AnswerPart, Task
 
 SECRET = "the secret of a benchmark"
+GRADE = "course grade lab --jobs 1"
 
 
 def learner_id(learner: int) -> str:
     """Return the ID for a learner index."""
     return f"learner-{learner:04}"
+
+
+def enroll(course: Path, learners: int) -> None:
+    """Write the roster of a course."""
+    (course / "roster.csv").write_text("\n".join(["learner", *map(learner_id, range(learners))]), "utf-8")
+
+
+def write_lab(course: Path, exercises: Sequence[Task], learners: int, submissions: str = "s") -> None:
+    """Write a course with the assignment `lab`."""
+    enroll(course, learners)
+    (course / "secret.txt").write_text(SECRET, "utf-8")
+    assignment = {"exercises": [exercise.id for exercise in exercises], "submissions": submissions}
+    (course / "course.yaml").write_text(json.dumps({"title": "Lab", "assignments": {"lab": assignment}}), "utf-8")
 
 
 def answers_of(exercise: Task) -> list[Any]:
@@ -30,15 +47,10 @@ def with_unique_request(part: AnswerPart, text: str, learner: str) -> str:
     Manifests get an annotation, and commands get an extra read. Other answers, such as multiple choice or invalid YAML,
     get only a comment.
     """
-    if part.kind == "manifest":
-        return _add_annotation(text, learner) or with_unique_comment(part, text, learner)
+    if part.kind == "manifest" and (annotated := _add_annotation(text, learner)):
+        return annotated
     if part.kind == "shell":
         return f"{text.rstrip()}\nkubectl get nodes -l learner={learner}\n"
-    return with_unique_comment(part, text, learner)
-
-
-def with_unique_comment(_: AnswerPart, text: str, learner: str) -> str:
-    """Return *text* with a comment unique to *learner*, leaving its API requests unchanged."""
     return f"{text.rstrip()}\n# {learner}\n"
 
 

@@ -6,16 +6,9 @@ import sys
 import tempfile
 from pathlib import Path
 
+from benchmarks.answers import enroll
 from benchmarks.baseline import BASELINE, ROOT, baseline_checkout
-from benchmarks.features import command, enroll
-from benchmarks.measure import Measurement, child_cpu_seconds, report
-
-
-def cpu_of(course: Path, line: str, checkout: Path = ROOT) -> float:
-    """Return the CPU seconds of a command and its workers."""
-    before = child_cpu_seconds()
-    command(course, line, checkout)
-    return child_cpu_seconds() - before
+from benchmarks.measure import Measurement, command, report
 
 
 def first_midterm(course: Path, learners: int, checkout: Path) -> float:
@@ -23,7 +16,7 @@ def first_midterm(course: Path, learners: int, checkout: Path) -> float:
     command(course.parent, f"course init {course.name} --plan term", checkout)
     (course / "secret.txt").write_text("the same secret for both versions", "utf-8")
     enroll(course, learners)
-    return cpu_of(course, "course assign midterm", checkout)
+    return command(course, "course assign midterm", checkout)
 
 
 def main(learners: int = 200) -> int:
@@ -33,8 +26,8 @@ def main(learners: int = 200) -> int:
         course = Path(folder, "now")
         first = first_midterm(course, learners, ROOT)
         enroll(course, learners + 1)
-        one_more = cpu_of(course, "course assign midterm")
-        slides, again = (cpu_of(course, "course slides") for _ in range(2))
+        one_more = command(course, "course assign midterm")
+        slides, again = (command(course, "course slides") for _ in range(2))
     return report(
         [
             Measurement(f"assigning the midterm to {learners} learners", first, BASELINE, before, limit=0.2),

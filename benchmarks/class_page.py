@@ -1,4 +1,4 @@
-"""CPU time of the page with a class's mistakes, compared with grading and with the previous release.
+"""CPU time of grading a class and of the page with its mistakes, compared with the previous release.
 
     python -m benchmarks.class_page [LEARNERS]
 
@@ -8,17 +8,16 @@ the exercises, they then solve the task. In the others, they hand in the last wr
 
 from __future__ import annotations
 
-import subprocess
+import resource
 import sys
 import tempfile
 import urllib.request
 from collections.abc import Iterable, Sequence
 from pathlib import Path
 
-from benchmarks.answers import learner_id
+from benchmarks.answers import GRADE, learner_id, write_lab
 from benchmarks.baseline import BASELINE, ROOT, baseline_checkout
-from benchmarks.grading import grading_command
-from benchmarks.measure import Measurement, child_cpu_seconds, report, side_by_side
+from benchmarks.measure import Measurement, child_cpu_seconds, command, report, side_by_side
 from k8scourse.checking.checker import log_of
 from k8scourse.content.loader import exercise_ids, find_task, load_solution
 from k8scourse.course.attempts.attempt import REQUESTED_CHECK
@@ -34,6 +33,7 @@ CLASS_SIZE = 100
 SMALL_CLASS_SIZE = 20
 EXERCISES = 8
 FAILED_CHECKS = 3
+MAX_MEGABYTES = 300
 
 
 def write_log(folder: Path, task: Task, variant: Variant, learner: int, *, is_solved: bool) -> None:
@@ -51,13 +51,6 @@ def write_log(folder: Path, task: Task, variant: Variant, learner: int, *, is_so
         log.append(setting("solved", True))
 
 
-def cpu_of_grading(command: list[str], folder: Path) -> float:
-    """Return the CPU seconds of a command and its workers."""
-    before = child_cpu_seconds()
-    subprocess.run(command, cwd=folder, check=True, stdout=subprocess.DEVNULL)
-    return child_cpu_seconds() - before
-
-
 def cpu_of_page(folder: Path) -> float:
     """Return the CPU seconds of a review in which only the page is opened."""
     before = child_cpu_seconds()
@@ -68,12 +61,15 @@ def cpu_of_page(folder: Path) -> float:
     return child_cpu_seconds() - before
 
 
-_PROGRAM = """
-import pathlib, shutil, sys, tempfile
-from benchmarks.class_page import cpu_of_grading, cpu_of_page
+_PROGRAM = f"""
+import pathlib, shutil, subprocess, sys, tempfile
+from benchmarks.class_page import child_cpu_seconds, cpu_of_page
 with tempfile.TemporaryDirectory() as name:
     folder = pathlib.Path(shutil.copytree(sys.argv[1], name, dirs_exist_ok=True))
-    print(cpu_of_grading(sys.argv[2:], folder) + cpu_of_page(folder))
+    subprocess.run([sys.executable, "-m", "k8scourse", *{GRADE.split()}], cwd=folder, check=True, capture_output=True)
+    if sys.argv[2] != "grading":
+        cpu_of_page(folder)
+print(child_cpu_seconds())
 """
 """Runs in both checkouts, each with the same class in a folder of its own."""
 
@@ -87,13 +83,13 @@ def write_work(folder: Path, tasks: Sequence[Task], learners: Iterable[int]) -> 
             write_log(folder / "s", task, variant, learner, is_solved=(learner + number) % 2 == 0)
 
 
-def against_baseline(tasks: Sequence[Task], size: int) -> Measurement:
-    """Grade a class and open its page with both versions."""
+def against_baseline(tasks: Sequence[Task], size: int, work: str) -> Measurement:
+    """Grade a class with both versions. Unless *work* is "grading", also open its page."""
     with baseline_checkout() as baseline, tempfile.TemporaryDirectory() as name:
-        command = grading_command(Path(name), tasks, size, "s")
+        write_lab(Path(name), tasks, size)
         write_work(Path(name), tasks, range(size))
-        now, before = side_by_side([sys.executable, "-c", _PROGRAM, name, *command], (ROOT, baseline))
-    return Measurement(f"grading and the page of {size} learners", now, BASELINE, before, limit=1.1)
+        now, before = side_by_side([sys.executable, "-c", _PROGRAM, name, work], (ROOT, baseline))
+    return Measurement(f"{work}, {size} learners", now, BASELINE, before, limit=1.1)
 
 
 def main() -> int:
@@ -102,12 +98,15 @@ def main() -> int:
     tasks = [task for task in map(find_task, exercise_ids()) if not task.has_only_questions][:EXERCISES]
     with tempfile.TemporaryDirectory() as name:
         folder = Path(name)
-        command = grading_command(folder, tasks, size + 1, "s")
-        seconds = []
-        for learners in (range(size), [size]):
-            write_work(folder, tasks, learners)
-            seconds += [cpu_of_grading(command, folder), cpu_of_page(folder)]
-    grading, page, _, one_more = seconds
+        write_lab(folder, tasks, size + 1)
+        write_work(folder, tasks, range(size))
+        grading = command(folder, GRADE)
+        again = command(folder, GRADE)
+        memory = resource.getrusage(resource.RUSAGE_CHILDREN).ru_maxrss / (2**20 if sys.platform == "darwin" else 1024)
+        page = cpu_of_page(folder)
+        write_work(folder, tasks, [size])
+        command(folder, GRADE)
+        one_more = cpu_of_page(folder)
     title = f"{size} learners x {EXERCISES} exercises x {FAILED_CHECKS} failed Checks"
     # In a small class, starting the server takes more than one learner's share.
     limit = 0.15 if size >= CLASS_SIZE else None
@@ -115,7 +114,10 @@ def main() -> int:
         [
             Measurement(title, page, "their grading", grading),
             Measurement("the page after one more hand-in", one_more, "the first page", page, limit=limit),
-            against_baseline(tasks, min(size, SMALL_CLASS_SIZE)),
+            Measurement("grading the same work again", again, "the first time", grading, limit=0.2),
+            Measurement("the memory of a grading process", memory, "the limit", MAX_MEGABYTES, limit=1, unit="MB"),
+            against_baseline(tasks, size, "grading"),
+            against_baseline(tasks, min(size, SMALL_CLASS_SIZE), "grading and the page"),
         ]
     )
 

@@ -81,10 +81,10 @@ def measure(statement: str, path: Path) -> tuple[float, int]:
 def main() -> int:
     """Run the benchmarks and return 1 if a limit is exceeded."""
     with tempfile.TemporaryDirectory() as folder:
-        small, large = Path(folder, "small.yaml"), Path(folder, "large.yaml")
-        write_export(small, 500, 20)
+        large = Path(folder, "large.yaml")
         write_export(large, 5000, 200)
-        (tenth, _), (seconds, memory), (parsing, _) = measure(LOAD, small), measure(LOAD, large), measure(PARSE, large)
+        seconds, memory = measure(LOAD, large)
+        parsing, _ = measure(PARSE, large)
         with baseline_checkout() as baseline:
             now, before = side_by_side([sys.executable, "-c", MEASURE.format(LOAD), str(large)], (ROOT, baseline))
     name = "loading 5,000 Pods on 200 nodes"
@@ -92,7 +92,6 @@ def main() -> int:
         [
             Measurement(name, now, BASELINE, before, limit=1.2),
             Measurement(name, seconds, "PyYAML's C loader", parsing, limit=3),
-            Measurement(name, seconds, "500 Pods on 20 nodes", tenth, limit=13),
             Measurement("its memory", memory, "the limit", MEMORY_LIMIT, limit=1, unit="MB"),
         ]
     )

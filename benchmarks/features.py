@@ -3,19 +3,15 @@
 from __future__ import annotations
 
 import json
-import os
-import subprocess
-import sys
 from collections.abc import Callable, Iterator
 from functools import partial
 from pathlib import Path
 from random import Random
 
-from benchmarks.answers import learner_id
-from benchmarks.baseline import ROOT
+from benchmarks.answers import enroll, write_lab
 from benchmarks.class_page import cpu_of_page, write_work
 from benchmarks.export import KINDS, WORKLOAD
-from benchmarks.grading import grading_command
+from benchmarks.measure import command
 from k8scourse import Cluster, MemoryWorkspace
 from k8scourse.content.current_outline import course_outline
 from k8scourse.content.loader import exercise_ids, find_task
@@ -30,18 +26,6 @@ POLICY = """---
 {apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: NAME, namespace: SPACE},
  spec: {podSelector: {matchLabels: {app: NAME}}, ingress: [{from: [{podSelector: {}}], ports: [{port: 8080}]}]}}
 """
-
-
-def command(folder: Path, line: str, checkout: Path = ROOT) -> None:
-    """Run a `k8scourse` command in a folder, with the code of this checkout or of another one."""
-    words = [sys.executable, "-m", "k8scourse", *line.split()]
-    environment = {**os.environ, "PYTHONPATH": str(checkout)}
-    subprocess.run(words, cwd=folder, env=environment, check=True, stdout=subprocess.DEVNULL)
-
-
-def enroll(course: Path, learners: int) -> None:
-    """Write the roster of a course."""
-    (course / "roster.csv").write_text("\n".join(["learner", *map(learner_id, range(learners))]), "utf-8")
 
 
 def workloads(count: int, chance: Random, namespace: str = "default", template: str = WORKLOAD) -> list[str]:
@@ -137,6 +121,8 @@ def learner(scale: int, chance: Random, folder: Path) -> Features:
     yield "Undo", attempt.undo
     yield "a failing Check", partial(attempt.check, diagnoses=True)
     yield "opening it again", lambda: Attempt.open(task, folder / "work").run("kubectl get pods")
+    incident = f"on-call/chapter-{scale}"
+    yield "an incident after chapter 1 and 10", lambda: Attempt.open(incident, folder / "work").check()
     yield "progress", partial(command, folder, "progress work")
     yield "work download", partial(command, folder, "work download all.zip --folder work")
     yield "work restore", partial(command, folder, "work restore all.zip --folder restored")
@@ -152,7 +138,7 @@ def teacher(scale: int, chance: Random, folder: Path) -> Features:
     yield "course assign, a midterm", partial(command, folder / "term", "course assign midterm")
     enroll(folder / "term", 5 * scale + 1)
     yield "course assign, one more learner", partial(command, folder / "term", "course assign midterm")
-    grading_command(folder, tasks, 5 * scale, "s")
+    write_lab(folder, tasks, 5 * scale)
     yield "course assign, exercises", partial(command, folder, "course assign lab")
     write_work(folder, tasks, range(5 * scale))
     yield "course grade", partial(command, folder, "course grade lab")

@@ -12,6 +12,8 @@ from dataclasses import dataclass
 from pathlib import Path
 from statistics import median
 
+from benchmarks.baseline import ROOT
+
 
 @dataclass(frozen=True)
 class Measurement:
@@ -70,11 +72,19 @@ def child_cpu_seconds() -> float:
     return used.ru_utime + used.ru_stime
 
 
-def time_program(code: str) -> float:
-    """Return the CPU seconds to run *code* in a new interpreter."""
+def cpu_of_command(words: Sequence[str], folder: Path = ROOT, checkout: Path = ROOT, **variables: str) -> float:
+    """Return the CPU seconds of a command and its workers, which run in *folder* with the package of *checkout*."""
+    environment = {**os.environ, "PYTHONPATH": str(checkout), **variables}
     before = child_cpu_seconds()
-    subprocess.run([sys.executable, "-c", code], check=True)
+    done = subprocess.run(words, cwd=folder, env=environment, capture_output=True, text=True)
+    if done.returncode:
+        raise SystemExit(f"{' '.join(words)} failed:\n{done.stdout[-2000:]}{done.stderr[-2000:]}")
     return child_cpu_seconds() - before
+
+
+def command(folder: Path, line: str, checkout: Path = ROOT) -> float:
+    """Run a `k8scourse` command, and return its CPU seconds."""
+    return cpu_of_command([sys.executable, "-m", "k8scourse", *line.split()], folder, checkout)
 
 
 def alternately(times: int, measure: Callable[[], float], reference: Callable[[], float]) -> tuple[float, float]:

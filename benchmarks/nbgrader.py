@@ -14,16 +14,15 @@ from __future__ import annotations
 import json
 import os
 import shutil
-import subprocess
 import sys
 import tempfile
 from collections.abc import Iterator, Sequence
 from pathlib import Path
 from typing import Any
 
-from benchmarks.answers import SECRET, answers_of, learner_id, with_unique_request
-from benchmarks.grading import grading_command
-from benchmarks.measure import Measurement, child_cpu_seconds, report
+from benchmarks.answers import GRADE, SECRET, answers_of, learner_id, with_unique_request, write_lab
+from benchmarks.baseline import ROOT
+from benchmarks.measure import Measurement, cpu_of_command, report
 from k8scourse.content.loader import exercise_ids, find_task
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.tasks.answer_cells import as_answers
@@ -90,17 +89,11 @@ def write_course(folder: Path, exercises: Sequence[Task], learners: int) -> None
         (home / "week.ipynb").write_text(json.dumps(notebook), "utf-8")
 
 
-def cpu_of(folder: Path, *command: str) -> float:
-    """CPU seconds of a command and all processes that it starts."""
-    checkout = str(Path(__file__).resolve().parent.parent)
+def cpu_of(folder: Path, *words: str) -> float:
+    """Return the CPU seconds of a command that can start the benchmark's kernel."""
     # nbgrader runs other executables from its own directory.
-    programs = f"{Path(command[0]).parent}{os.pathsep}{os.environ['PATH']}"
-    environment = {**os.environ, "PATH": programs, "PYTHONPATH": checkout, "JUPYTER_PATH": str(folder / "jupyter")}
-    before = child_cpu_seconds()
-    done = subprocess.run(command, cwd=folder, env=environment, capture_output=True, text=True)
-    if done.returncode:
-        raise SystemExit(f"{' '.join(command)} failed:\n{done.stderr[-2000:]}")
-    return child_cpu_seconds() - before
+    programs = f"{Path(words[0]).parent}{os.pathsep}{os.environ['PATH']}"
+    return cpu_of_command(words, folder, ROOT, PATH=programs, JUPYTER_PATH=str(folder / "jupyter"))
 
 
 def points_of(folder: Path) -> tuple[dict[str, float], dict[str, float]]:
@@ -127,13 +120,13 @@ def compare_graders(nbgrader: str, learners: int) -> list[Measurement]:
         write_course(folder, exercises, learners)
         cpu_of(folder, nbgrader, "generate_assignment", ASSIGNMENT, "--create")
         theirs = cpu_of(folder, nbgrader, "autograde", ASSIGNMENT, "--create")
-        python, _, _, *arguments = grading_command(folder, exercises, learners, "submitted")
+        write_lab(folder, exercises, learners, "submitted")
         measurements = []
         for name, program, goal in (
             ("scores alone", ("-c", _SCORES_ALONE), 1 / 4),
             ("with every explanation", ("-m", "k8scourse"), 1 / 2),
         ):
-            ours = cpu_of(folder, python, *program, *arguments, "--from", "nbgrader")
+            ours = cpu_of(folder, sys.executable, *program, *GRADE.split(), "--from", "nbgrader")
             points = points_of(folder)
             if points[0] != points[1]:
                 raise SystemExit(f"the two disagree about points: {points}")

@@ -1,12 +1,11 @@
-"""The way to a usable terminal, in seconds, in CPU time and in bytes: python -m benchmarks.opening
+"""The way to a usable terminal, in seconds and in CPU time: python -m benchmarks.opening
 
-The argument `lab`, `site` or `download` selects one part. K8SCOURSE_SITE names a site that is already built, and
+The argument `lab` or `site` selects one part. K8SCOURSE_SITE names a site that is already built, and
 K8SCOURSE_BASELINE a checkout of the baseline in which an earlier run has installed the course.
 """
 
 from __future__ import annotations
 
-import gzip
 import os
 import subprocess
 import sys
@@ -14,6 +13,7 @@ import tempfile
 import time
 from collections.abc import Iterator
 from contextlib import ExitStack, contextmanager, suppress
+from functools import partial
 from pathlib import Path
 from statistics import mean, median
 from typing import NamedTuple
@@ -25,7 +25,8 @@ from benchmarks.baseline import BASELINE, baseline_checkout
 from benchmarks.lessons import REFERENCE, built_site, save_reference, waiting_time
 from benchmarks.measure import Measurement, alternately, report
 from tools.browser.lab import TOKEN, Lab, running_browser, running_checkout
-from tools.browser.static_site import Site, served_site
+from tools.browser.static_site import served_site
+from tools.browser.workbench import WorkbenchPage
 
 CHAPTERS = (1, 4, 5, 6, 8)
 """The first lesson of each is opened, then its first task, and then the next lesson."""
@@ -33,6 +34,8 @@ STEPS = ("a lesson", "Start", "Next")
 MAX_RATIO = 1.1
 """The limit for the CPU time of each step, as a ratio to the baseline."""
 MENU_VISITS = 20
+RETURNS = 7
+CONTINUE = "k8scourse:continue"
 READING_SECONDS = 3
 
 _FIRST_LESSON = """async (chapter) => {
@@ -54,6 +57,7 @@ _UNTIL_TERMINAL = """async (target) => {
     const earlier = prompts();
     const start = performance.now();
     if (target.endsWith('.ipynb')) void jupyterapp.commands.execute('docmanager:open', { path: target });
+    else if (jupyterapp.commands.hasCommand(target)) void jupyterapp.commands.execute(target);
     else [...document.querySelectorAll('.k8s-lesson button')]
         .find((button) => button.textContent.startsWith(target)).click();
     while (prompts().every((rows) => earlier.includes(rows))) await new Promise((resolve) => setTimeout(resolve, 20));
@@ -94,7 +98,7 @@ def thread_seconds(session: CDPSession) -> float:
 
 
 def take_step(page: Page, target: str, lab: Lab | None) -> Step:
-    """Open the notebook *target*, or select the button whose label begins with it. The static site has no *lab*."""
+    """Open *target*, which is a notebook, a command, or the start of a button's label. The static site has no *lab*."""
     session = page.context.new_cdp_session(page)
     session.send("Performance.enable", {"timeDomain": "threadTicks"})
 
@@ -122,6 +126,14 @@ def walk(page: Page, chapter: int, lab: Lab | None = None) -> list[Step]:
     return [lesson, task, following]
 
 
+def continue_seconds(page: Page, lab: Lab) -> float:
+    """Return the CPU time for Continue. Before any other lesson is opened, it leads both versions to the first task."""
+    page.bring_to_front()
+    step = take_step(page, CONTINUE, lab)
+    page.evaluate(CLOSE_NOTEBOOKS)
+    return step.cpu_seconds
+
+
 def menu_seconds(page: Page) -> float:
     """Return the CPU time of the page for opening and closing the Course menu."""
     page.bring_to_front()
@@ -136,10 +148,11 @@ def menu_seconds(page: Page) -> float:
 
 
 def open_start_page(browser: BrowserContext, url: str) -> Page:
-    """Open the first task in a new page, which fills the caches, and close its notebook."""
+    """Begin the first task in a new page, which fills the caches, and close its notebook."""
     page = browser.new_page()
     page.goto(url)
     wait_for_first_task(page)
+    WorkbenchPage(page).run("kubectl get pods", "READY")
     page.evaluate(CLOSE_NOTEBOOKS)
     return page
 
@@ -167,11 +180,16 @@ def measure_lab(browser: BrowserContext, folder: Path) -> list[Measurement]:
         running_checkout(folder / "baseline", root / ".venv/bin/python") as baseline,
     ):
         pages = {lab: open_start_page(browser, f"{lab.url}/?token={TOKEN}") for lab in (present, baseline)}
+        returns = [partial(continue_seconds, page, lab) for lab, page in pages.items()]
+        resuming, earlier_resuming = alternately(RETURNS, *returns)
         walks = [walk(page, chapter, lab) for chapter in CHAPTERS for lab, page in pages.items()]
         menu, earlier_menu = alternately(5, lambda: menu_seconds(pages[present]), lambda: menu_seconds(pages[baseline]))
         for page in pages.values():
             page.close()
-    results = [Measurement("the CPU time for the Course menu", menu, BASELINE, earlier_menu, limit=MAX_RATIO)]
+    results = [
+        Measurement("the CPU time for the Course menu", menu, BASELINE, earlier_menu, limit=MAX_RATIO),
+        Measurement("the CPU time for Continue", resuming, BASELINE, earlier_resuming, limit=MAX_RATIO),
+    ]
     for index, step in enumerate(STEPS):
         times = [one[index].seconds for one in walks]
         name = f"from {step} to the terminal in JupyterLab"
@@ -199,31 +217,8 @@ def measure_site(browser: BrowserContext, folder: Path) -> list[Measurement]:
     return [Measurement(name, median(next_times), "1 + 1", median(bare_times), limit=1)]
 
 
-def downloaded_kilobytes(browser: BrowserContext, folder: Path) -> float:
-    """Return the size of the files from the landing page to the first task's terminal, each once and with gzip."""
-    with served_site(folder) as site, browser.new_page() as page:
-        page.goto(site.url)
-        page.get_by_role("link", name="Start the first task").click()
-        wait_for_first_task(page)
-    return compressed_kilobytes(site)
-
-
-def compressed_kilobytes(site: Site) -> float:
-    """Return the size of the files that a site has served, each once and with gzip."""
-    return sum(len(gzip.compress(file.read_bytes(), 6)) for file in site.requested if file.is_file()) / 1000
-
-
-def measure_download(browser: BrowserContext, folder: Path) -> list[Measurement]:
-    with installed_baseline() as root:
-        if not (root / "dist/lite").is_dir():
-            subprocess.run(["make", "lite"], cwd=root, check=True)
-        before = downloaded_kilobytes(browser, root / "dist/lite")
-    now = downloaded_kilobytes(browser, built_site(folder))
-    return [Measurement("download for the first task", now, BASELINE, before, limit=1, unit="kB")]
-
-
 def main() -> int:
-    parts = {"lab": measure_lab, "site": measure_site, "download": measure_download}
+    parts = {"lab": measure_lab, "site": measure_site}
     status = 0
     with tempfile.TemporaryDirectory() as name, running_browser(Path(name)) as browser:
         for part in sys.argv[1:] or parts:

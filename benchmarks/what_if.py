@@ -7,13 +7,11 @@ from __future__ import annotations
 
 import sys
 import tempfile
-import time
-from collections.abc import Callable
 from functools import partial
 from pathlib import Path
 
 from benchmarks.export import write_export
-from benchmarks.measure import Measurement, report
+from benchmarks.measure import Measurement, best_of, report
 from k8scourse.api import Cluster
 from k8scourse.kube.kubelet.kubelet import Kubelet
 
@@ -35,16 +33,6 @@ def copy_with(pods: int) -> Cluster:
         return Cluster.from_export(path, progress=lambda *_: None)
 
 
-def cpu_seconds(work: Callable[[], object]) -> float:
-    """Return the shortest of a few runs. The first one also imports modules."""
-    times = []
-    for _ in range(REPETITIONS):
-        start = time.process_time()
-        work()
-        times.append(time.process_time() - start)
-    return min(times)
-
-
 def simulate(cluster: Cluster, script: str, seconds: int) -> None:
     """Make the same change as `what_if` does, and let the same time pass, without looking at anything."""
     fork = cluster.fork()
@@ -58,8 +46,8 @@ def main(pods: int = 2000) -> int:
     small, large = copy_with(pods // 10), copy_with(pods)
     results = []
     for name, script in CHANGES.items():
-        bare = cpu_seconds(partial(simulate, large, script, large.what_if(script).seconds))
-        tenth, seconds = (cpu_seconds(partial(cluster.what_if, script)) for cluster in (small, large))
+        bare = best_of(REPETITIONS, partial(simulate, large, script, large.what_if(script).seconds))
+        tenth, seconds = (best_of(REPETITIONS, partial(cluster.what_if, script)) for cluster in (small, large))
         title = f"what if: {name}, {pods} Pods"
         results.append(Measurement(title, seconds, "the bare simulation", bare, limit=2))
         results.append(Measurement(title, seconds, "a tenth of the workloads", tenth, limit=15))
