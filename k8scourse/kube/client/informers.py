@@ -27,12 +27,23 @@ _ADOPTABLE = frozenset({"pods", "replicasets.apps", "controllerrevisions.apps"})
 
 
 class Informers:
-    """Caches objects by resource, with indexes by node, claim, and controller uid, and an index of orphans."""
+    """Caches objects by resource, with indexes by namespace, node, claim, and controller uid, and an index of orphans."""
 
-    __slots__ = ("_by_claim", "_by_controller", "_by_node", "_handlers", "_objects", "_orphans", "_subscriptions")
+    __slots__ = (
+        "_by_claim",
+        "_by_controller",
+        "_by_namespace",
+        "_by_node",
+        "_handlers",
+        "_objects",
+        "_orphans",
+        "_subscriptions",
+    )
 
     def __init__(self) -> None:
         self._objects: dict[str, dict[Key, Object]] = {}
+        self._by_namespace: dict[tuple[str, str], dict[Key, Object]] = {}
+        """An entry is built when it is first listed, so that a fork need not copy it."""
         self._by_node: dict[str, dict[Key, Object]] = {}
         self._by_claim: dict[Key, dict[Key, None]] = {}
         self._by_controller: dict[tuple[str, str], dict[Key, Object]] = {}
@@ -53,7 +64,11 @@ class Informers:
         objects = self._objects.get(resource, _EMPTY)
         if not namespace:
             return list(objects.values())
-        return [obj for key, obj in objects.items() if key[0] == namespace]
+        indexed = self._by_namespace.get((resource, namespace))
+        if indexed is None:
+            indexed = {key: obj for key, obj in objects.items() if key[0] == namespace}
+            self._by_namespace[resource, namespace] = indexed
+        return list(indexed.values())
 
     def has(self, resource: str) -> bool:
         """Return whether any object of *resource* exists."""
@@ -119,6 +134,11 @@ class Informers:
             # Updates preserve dict order, so `list` returns objects in creation order.
             objects[key] = new
         # Update the indexes first, because handlers may query them.
+        if (indexed := self._by_namespace.get((resource, key[0]))) is not None:
+            if new is None:
+                indexed.pop(key, None)
+            else:
+                indexed[key] = new
         if resource == "pods":
             self._index_node(key, old, new)
             if old is None or new is None:
