@@ -5,6 +5,8 @@ What needs the simulator is imported where it is used, because `grade` leaves th
 
 from __future__ import annotations
 
+__lazy_modules__ = ["k8scourse.checking.starting_state"]
+
 import argparse
 import io
 import sys

@@ -2,6 +2,8 @@
 
 from __future__ import annotations
 
+__lazy_modules__ = ["k8scourse.checking.checker"]  # It imports the simulator.
+
 import io
 import re
 from collections.abc import Callable, Mapping, Sequence
@@ -48,7 +50,7 @@ _Tolerated = Callable[[Task, Variant], Sequence[str] | None]
 
 
 @gc_paused()
-def hand_out(course: Course, assignment: Assignment, tolerated: _Tolerated = tolerated_keys) -> list[Path]:
+def hand_out(course: Course, assignment: Assignment, tolerated: _Tolerated | None = None) -> list[Path]:
     """Record what each learner is asked, and write the assignment with a preview of the first learner's notebooks.
 
     Args:
@@ -63,6 +65,7 @@ def hand_out(course: Course, assignment: Assignment, tolerated: _Tolerated = tol
         K8sCourseError: If learners could not open the file, or a file of the instructor's is in the way.
         OSError: If a file cannot be written.
     """
+    tolerated = tolerated or tolerated_keys
     learners = course.learners or [Learner(ANYONE)]
     _check_ids(course)
     course_id = derive_seed(course.secret or course.title, "", "course")

@@ -5,6 +5,14 @@ A result is kept under a digest of the build, the task and the variant. Failures
 
 from __future__ import annotations
 
+# These import the simulator, which is not needed if all results are known.
+__lazy_modules__ = [
+    "k8scourse.authoring.validation",
+    "k8scourse.checking.checker",
+    "k8scourse.checking.fault_verifier",
+    "k8scourse.checking.starting_state",
+]
+
 import hashlib
 import json
 from collections.abc import Mapping

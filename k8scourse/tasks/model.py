@@ -425,7 +425,7 @@ def _instance(task: Task, seed: str) -> TaskInstance:
     restrictions = {}
     for part in raw.get("parts", DEFAULT_PARTS):
         rules = {**raw.get("rules", {}), **part.get("rules", {})}
-        restrictions[part.get("name", "")] = Restrictions.from_rules(rules, strict=task.policy.is_strict)
+        restrictions[part.get("name", "")] = _restrictions(json.dumps(rules), is_strict=task.policy.is_strict)
     starter = raw.get("starter", "")
     config = {"start_delays": True, **raw.get("cluster", {"nodes": 2}), "addons": raw.get("addons", [])}
     if "image_tag" in raw:
@@ -446,6 +446,11 @@ def _instance(task: Task, seed: str) -> TaskInstance:
         opening=tuple(raw.get("opening", ())),
         starter=starter if isinstance(starter, dict) else {task.parts[0].name: starter},
     )
+
+
+@lru_cache(maxsize=64)  # Most variants of a task have the same rules.
+def _restrictions(rules: str, *, is_strict: bool) -> Restrictions:
+    return Restrictions.from_rules(json.loads(rules), strict=is_strict)
 
 
 def _full_text(task: Task, situation: str, goals: Sequence[Goal], restrictions: Mapping[str, Restrictions]) -> str:

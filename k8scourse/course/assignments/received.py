@@ -6,6 +6,13 @@ The notebooks are generated here, so that an assignment file cannot put Python i
 
 from __future__ import annotations
 
+# These import the simulator, which writing an assignment's files does not need.
+__lazy_modules__ = [
+    "k8scourse.course.attempts.answer_text",
+    "k8scourse.course.attempts.attempt",
+    "k8scourse.course.help.unapplied",
+]
+
 import json
 from collections.abc import Callable
 from dataclasses import replace

@@ -299,7 +299,8 @@ def _selection(
             raise file.error((*key, "exercises", index), f"{one} is done in a lesson; list it under `tasks`")
     sources = {one: one for one in _selected_lesson_tasks(file, name, taken, recorded, is_issued=is_issued)}
     issued_as = {source: one for one, source in recorded.items()}
-    exercises = _select(file, (*key, "exercises"), value.get("exercises", ()), [*exercise_ids(), *own])
+    listed = value.get("exercises", ())
+    exercises = _select(file, (*key, "exercises"), listed, [*exercise_ids(), *own]) if listed else []
     for one in (*exercises, *_incident_ids(file, key, value.get("incidents"), recorded)):
         # Under an ID of its own, a retake has its own values, log and grade.
         sources[issued_as.get(one) or (f"{one}-{name}" if one in taken else one)] = one
@@ -396,7 +397,7 @@ def _parse_assignment(
     dropped = value.get("drop", [])
     written = {f"{name}/{slug}": slug for slug in value.get("written", {})}
     ids = [one for one in issued if one not in written]
-    known = [*exercise_ids(), *task_ids(), *own]
+    known = [*exercise_ids(), *task_ids(), *own] if written else []
     questions = [_question(file, name, slug, known, ids) for slug in written.values()]
     graded_ids = list({**issued, **selected})
     extra_credit = frozenset(_select(file, (*key, "extra_credit"), value.get("extra_credit", ()), graded_ids))

@@ -27,7 +27,7 @@ _ADOPTABLE = frozenset({"pods", "replicasets.apps", "controllerrevisions.apps"})
 
 
 class Informers:
-    """Caches objects by resource, with indexes by namespace, node, claim, and controller uid, and an index of orphans."""
+    """Caches objects by resource, with indexes by namespace, node, claim and controller uid, and of orphans."""
 
     __slots__ = (
         "_by_claim",
