@@ -319,6 +319,11 @@ class Task:
         """The multiple of the usual step limit that this task gets."""
         return self.raw.get("max_steps_factor", _SHIPPING_STEPS_FACTOR if self.policy.ships_program else 1)
 
+    @property
+    def common_setup_length(self) -> int:
+        """How many of the first setup actions other tasks have too. Later actions must not use their responses."""
+        return 0
+
     @cached_property
     def version(self) -> str:
         """A 12-digit hexadecimal hash of the starting state, the goals and the rules. Rewording keeps it."""
@@ -420,7 +425,7 @@ def _instance(task: Task, seed: str) -> TaskInstance:
     restrictions = {}
     for part in raw.get("parts", DEFAULT_PARTS):
         rules = {**raw.get("rules", {}), **part.get("rules", {})}
-        restrictions[part.get("name", "")] = Restrictions.from_rules(rules, strict=task.policy.is_strict)
+        restrictions[part.get("name", "")] = _restrictions(json.dumps(rules), is_strict=task.policy.is_strict)
     starter = raw.get("starter", "")
     config = {"start_delays": True, **raw.get("cluster", {"nodes": 2}), "addons": raw.get("addons", [])}
     if "image_tag" in raw:
@@ -441,6 +446,11 @@ def _instance(task: Task, seed: str) -> TaskInstance:
         opening=tuple(raw.get("opening", ())),
         starter=starter if isinstance(starter, dict) else {task.parts[0].name: starter},
     )
+
+
+@lru_cache(maxsize=64)  # Most variants of a task have the same rules.
+def _restrictions(rules: str, *, is_strict: bool) -> Restrictions:
+    return Restrictions.from_rules(json.loads(rules), strict=is_strict)
 
 
 def _full_text(task: Task, situation: str, goals: Sequence[Goal], restrictions: Mapping[str, Restrictions]) -> str:
