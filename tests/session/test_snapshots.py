@@ -19,7 +19,7 @@ from k8scourse.kube.client.informers import Informers
 from k8scourse.session.action_log import ActionLog
 from k8scourse.session.actions import Action
 from k8scourse.session.event_sourcing import EventSourcedSession, Sandbox
-from k8scourse.session.manifest import ManifestSandbox
+from k8scourse.session.manifest import open_alone
 from k8scourse.session.session import Session, Snapshot
 from k8scourse.session.snapshots import MAX_SNAPSHOTS
 from k8scourse.simulation.engine import Engine, gc_paused
@@ -87,8 +87,8 @@ MODELS = {
     "sandbox": lambda folder: (open_sandbox(folder), lambda: sandbox_session([])),
     "files on disk": lambda folder: (on_disk(folder / "own"), lambda: on_disk(folder / "other").session),
     "manifest": lambda _: (
-        ManifestSandbox(small_cluster().fork(), None, ""),
-        lambda: ManifestSandbox(small_cluster().fork(), None, "").session,
+        open_alone(small_cluster().fork(), None, "").sandbox,
+        lambda: open_alone(small_cluster().fork(), None, "").sandbox.session,
     ),
 }
 

@@ -8,7 +8,7 @@ from pathlib import Path
 import pytest
 
 from k8scourse import Cluster
-from k8scourse.session.manifest import ManifestSandbox
+from k8scourse.session.manifest import open_alone
 
 POD = "apiVersion: v1\nkind: Pod\nmetadata: {name: web}\nspec: {containers: [{name: web, image: nginx}]}\n"
 FILES = {
@@ -105,11 +105,12 @@ def test_kubectl_keeps_a_file_outside_the_current_folder_beside_it(home, monkeyp
 
 
 def test_the_editor_saves_applies_and_undoes_an_own_manifest(home):
-    editor = ManifestSandbox(Cluster(nodes=1), "data/pod.yaml", None)
-    editor.set_text(POD.replace("nginx", "redis"))
+    file = open_alone(Cluster(nodes=1), "data/pod.yaml", None)
+    file.set_text(POD.replace("nginx", "redis"))
+    editor = file.sandbox
     editor.run("cd /tmp")
-    editor.run(editor.session.file_command(editor.name)[1])
-    assert [result.stdout for result in editor.results] == ["pod/web created\n"]
+    editor.run(editor.session.file_command(file.name)[1])
+    assert [result.stdout for result in file.results] == ["pod/web created\n"]
     assert "redis" in (home / "data/pod.yaml").read_text()
     while editor.undo():
         pass
