@@ -15,6 +15,7 @@ import subprocess
 import sys
 import zipfile
 from collections.abc import Iterable, Sequence
+from contextlib import suppress
 from importlib import metadata
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -177,14 +178,26 @@ def _needed_folder(task: Task) -> tuple[Path, str]:
     return task.folder.parent, task.folder.parent.name  # A milestone needs the rest of its project.
 
 
-def _requirements() -> list[str]:
-    """Return the dependencies of k8scourse, excluding extras."""
-    return [item for item in metadata.requires("k8scourse") or () if "extra ==" not in item]
+def _requirements(project: str = "k8scourse") -> list[str]:
+    """Return the dependencies of an installed project, excluding extras."""
+    return [item for item in metadata.requires(project) or () if "extra ==" not in item]
+
+
+def _needed_projects() -> set[str]:
+    """Return k8scourse and all that pip installs with it, including the dependencies of its dependencies."""
+    needed: set[str] = set()
+    pending = {"k8scourse"}
+    while pending:
+        project = pending.pop()
+        needed.add(project)
+        with suppress(metadata.PackageNotFoundError):  # It is required only on another platform.
+            pending |= _project_names(_requirements(project)) - needed
+    return needed
 
 
 def _optional_modules() -> list[str]:
     """Return the installed modules that only the extras of k8scourse require."""
-    optional = _project_names(metadata.requires("k8scourse") or ()) - _project_names([*_requirements(), "k8scourse"])
+    optional = _project_names(metadata.requires("k8scourse") or ()) - _needed_projects()
     return [module for module, names in metadata.packages_distributions().items() if _project_names(names) & optional]
 
 

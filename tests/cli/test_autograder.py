@@ -130,6 +130,15 @@ def test_every_assignment_that_we_supply_has_a_working_autograder(options, tmp_p
         shutil.rmtree(HOME)
 
 
+@pytest.mark.slow
+def test_a_task_with_helm_gets_an_autograder(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    assert main(["course", "init", "course"]) == 0
+    Path("course/course.yaml").write_text("title: Helm\nassignments:\n  lab: {tasks: [releasing/install-a-chart]}\n")
+    assert main(["course", "assign", "lab", "-C", "course"]) == 0
+    assert main(["course", "autograder", "lab", "-C", "course"]) == 0
+
+
 def test_an_account_that_contradicts_the_roster_is_pending(course: Course) -> None:
     roster = (SOURCE / "roster.csv").read_text("utf-8")
     (SOURCE / "roster.csv").write_text(f"{roster}ada@example.org,,\n", "utf-8")
