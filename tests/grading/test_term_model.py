@@ -297,7 +297,7 @@ FAULTS = {
     "a written answer is packed unsaved": ("course.transfer.collection.validated", without_unsaved_text),
     "only the last milestone counts": (
         "grading.classroom.course.select_tasks",
-        lambda *_, issued=(): [f"project/{MILESTONES[-1]}"],
+        lambda *_, **_options: [f"project/{MILESTONES[-1]}"],
     ),
     "the cache ignores the solutions": (
         "tasks.model.Task.grading_digest",
