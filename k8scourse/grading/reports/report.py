@@ -14,7 +14,7 @@ from k8scourse.grading.html import Html, document, element, prose, table
 from k8scourse.grading.reports.final_losses import Decisions, Loss, final_losses
 from k8scourse.grading.reports.goal_row import VERDICT_LABELS, VERDICT_SYMBOLS, goal_row, problem_block
 from k8scourse.grading.reports.task_and_answer import answer_key, answer_text, task_text
-from k8scourse.grading.scores.final_grades import FinalGrades, points_text
+from k8scourse.grading.scores.final_grades import FinalGrades, score_text
 from k8scourse.grading.scores.grades import Grade, LearnerGrades, RejectedFile
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.tasks.handout import variant_id
@@ -72,7 +72,7 @@ def lost_points(
 
 def _loss(loss: Loss, exercises: Mapping[str, GradedItem]) -> Iterator[Html]:
     mark, attempt = loss.mark, loss.attempt
-    yield element("h3", _link(loss.latest, exercises), f": {points_text(mark)} of {mark.points} points")
+    yield element("h3", _link(loss.latest, exercises), f": {score_text(mark)} points")
     if loss.is_withdrawn:
         yield element("p", "Your instructor has withdrawn your latest answer, so it does not count.")
     if loss.is_earlier:
@@ -139,7 +139,7 @@ def _overview(grades: Sequence[Grade], marks: FinalGrades, exercises: Mapping[st
         cells = (
             element("th", _link(grade, exercises), scope="row"),
             element("td", _status(grade), class_="short"),
-            element("td", points_text(mark), None if mark.earned is None else f" of {mark.points}", class_="number"),
+            element("td", score_text(mark), class_="number"),
             element("td", prose(notes), _comment(mark.comment) if mark.comment else None),
         )
         rows.append(element("tr", cells))

@@ -312,7 +312,7 @@ def points_text(mark: FinalGrade | Grade) -> str:
 
 def score_text(mark: FinalGrade) -> str:
     """Format a grade as in "4 of 6", or return its state if it has no number."""
-    return mark.state if mark.earned is None else f"{mark.earned:g} of {mark.points}"
+    return mark.state if mark.earned is None else f"{points_text(mark)} of {mark.points}"
 
 
 def _best_attempt(scored: Sequence[_Scored]) -> FinalGrade:
