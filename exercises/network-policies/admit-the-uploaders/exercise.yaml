@@ -58,7 +58,9 @@ goals:
   field: spec.ingress[0].from
   feedback: The selectors in one peer must both match, while one of several peers is enough. A rule without `ports` opens all of them.
   causes:
-  - when: [{field: {kind: NetworkPolicy, name: albums, path: "spec.ingress[0].ports", absent: true}}]
+  - when:
+    - field: {kind: NetworkPolicy, name: albums, path: "spec.ingress[0].ports", absent: true}
+    - count: {kind: NetworkPolicy, where: {spec.ingress: null}, equals: 0}
     text: The first rule has no `ports`, so it opens every port.
   expect:
   - connections:

@@ -55,7 +55,7 @@ goals:
   after: [others-blocked]
   feedback: A Pod finds a Service by its name, and a policy names the port of the Pod behind it. The logs of `web` and `worker` show what fails.
   causes:
-  - when: [{count: {kind: NetworkPolicy, where: {"spec.policyTypes[0]": Ingress}, equals: 1}}]
+  - when: [{count: {kind: NetworkPolicy, where: {"spec.policyTypes[0]": Ingress, spec.ingress: null}, equals: 1}}]
     text: One of your policies has the type `Ingress`, so it blocks incoming connections. Kubernetes adds that type if `policyTypes` is missing.
   test: Order three prints
   do:
@@ -70,7 +70,7 @@ goals:
   after: [others-blocked]
   feedback: Without `policyTypes`, a policy also isolates its Pods for ingress. A port is TCP unless it names another protocol.
   causes:
-  - when: [{count: {kind: NetworkPolicy, where: {"spec.policyTypes[0]": Ingress}, equals: 1}}]
+  - when: [{count: {kind: NetworkPolicy, where: {"spec.policyTypes[0]": Ingress, spec.ingress: null}, equals: 1}}]
     text: One of your policies has the type `Ingress`, so it blocks incoming connections. Kubernetes adds that type if `policyTypes` is missing.
   expect: [{connections: {required: *table}}]
   hints: ["Give every policy `policyTypes: [Egress]`, and list port 53 twice."]
