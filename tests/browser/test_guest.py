@@ -21,13 +21,13 @@ CUT_LABELS = """(dock) => [...dock.querySelectorAll("*")]
     .map((node) => node.textContent)"""
 
 # As on a busy computer, a list of kernels is made before a new kernel exists, and arrives after it has started.
-DELAY_LISTS_OF_KERNELS = """() => {
-    const settings = jupyterapp.serviceManager.kernels.serverSettings;
+DELAY_LISTS_OF_KERNELS = """{
+    const fetchNow = fetch;
     const pause = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
-    settings.fetch = async (request) => {
-        if (request.method === "POST") await pause(300);
-        const response = await fetch(request);
-        if (request.url.includes("/api/kernels?")) await pause(1200);
+    window.fetch = async (request, ...options) => {
+        if (window.isBusy && request.method === "POST") await pause(300);
+        const response = await fetchNow(request, ...options);
+        if (window.isBusy && response.url.includes("/api/kernels?")) await pause(1200);
         return response;
     };
 }"""
@@ -49,6 +49,7 @@ def expect_kernels(page: Page, lab: Lab, paths: set[str]) -> None:
 def test_the_tile_opens_the_course_in_any_folder_and_leaves_the_window_as_it_was(page: Page, tmp_path: Path) -> None:
     with running_lab(tmp_path) as lab:
         (lab.work / "año 2").mkdir()
+        page.add_init_script(DELAY_LISTS_OF_KERNELS)
         page.goto(f"{lab.url}/lab/tree/año 2?token={TOKEN}")
         expect(page.locator(".jp-Launcher-cwd")).to_have_text("año 2")
         visit.course_tile(page).click()
@@ -57,7 +58,7 @@ def test_the_tile_opens_the_course_in_any_folder_and_leaves_the_window_as_it_was
         expect(page.locator("#filebrowser")).to_be_hidden()
         page.evaluate("void jupyterapp.commands.execute('launcher:create', {cwd: ''})")
         visit.expect_usual_jupyterlab(page)
-        page.evaluate(DELAY_LISTS_OF_KERNELS)
+        page.evaluate("window.isBusy = true")
         visit.course_tile(page).click()
         expect(visit.course_bar(page)).to_be_visible()
         expect(visit.course_bar(page)).to_contain_text("1 of ")

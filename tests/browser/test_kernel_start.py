@@ -15,26 +15,16 @@ from playwright.sync_api import BrowserContext, Page, expect
 
 from k8scourse.course.launcher.lab import sync_work_folder
 from tests.support.browser import visit
+from tests.support.browser.held_response import HeldResponse
 from tests.support.browser.restless_learner import RestlessLearner, running_place
 from tools.browser.lab import TOKEN, Lab, running_lab, running_launcher
 
 START = "notebooks/00-start.ipynb"
 LESSON = "notebooks/01-core-concepts/01-first-application.ipynb"
-HOLD_RESPONSES = """(method) => {
-    const fetchNow = fetch;
-    const released = new Promise((resolve) => (window.releaseResponses = resolve));
-    const { serverSettings } = jupyterapp.serviceManager;
-    let count = 0;
-    serverSettings.fetch = async (request, ...options) => {
-        const response = await fetchNow(request, ...options);
-        if (request.method === method && request.url.includes("api/sessions") && !count++) {
-            window.isHeld = true;
-            await released;
-        }
-        return response;
-    };
-}"""
-"""Delays the next response of this kind until `releaseResponses`."""
+OTHER_LESSON = "notebooks/01-core-concepts/02-shell-primer.ipynb"
+"""It does not follow the start page, so no spare kernel waits for it."""
+POLL = "kind => void (window.polled = jupyterapp.serviceManager[kind].requestRunning())"
+"""What JupyterLab does every ten seconds."""
 OPEN = "path => void jupyterapp.commands.execute('docmanager:open', { path })"
 CLOSE = "path => [...jupyterapp.shell.widgets('main')].find(({ context }) => context?.path === path).dispose()"
 
@@ -55,17 +45,34 @@ def test_a_lesson_that_was_closed_while_its_kernel_started_works_when_it_is_open
 ) -> None:
     open_page(page, course_lab, START)
     expect_working_terminal(page, START)
-    page.evaluate(HOLD_RESPONSES, method)
+    held = HeldResponse(page, method, r"api/sessions[-/\w]*")
     page.evaluate(OPEN, LESSON)
-    page.wait_for_function("window.isHeld")
+    held.wait()
     page.evaluate(CLOSE, LESSON)
     if method == "POST":
         with page.expect_response(lambda response: response.request.method == "DELETE"):
-            page.evaluate("releaseResponses()")
+            held.release()
     page.evaluate(OPEN, LESSON)
     expect_working_terminal(page, LESSON)
-    page.evaluate("releaseResponses()")
+    if method == "PATCH":
+        held.release()
     visit.run_command(page, "kubectl create namespace shop", "created")
+
+
+@pytest.mark.parametrize("kind", ["kernels", pytest.param("sessions", marks=pytest.mark.long)])
+def test_a_list_from_before_a_kernel_started_does_not_end_it(course_lab: Lab, page: Page, kind: str) -> None:
+    open_page(page, course_lab, START)
+    expect_working_terminal(page, START)
+    held = HeldResponse(page, "GET", f"api/{kind}")
+    page.evaluate(POLL, kind)
+    held.wait()
+    page.evaluate(OPEN, OTHER_LESSON)
+    expect_working_terminal(page, OTHER_LESSON)
+    visit.run_command(page, "kubectl create namespace kept", "created")
+    held.release()
+    page.evaluate("polled")
+    expect(page.locator(".k8s-interruption")).to_be_hidden()
+    visit.run_command(page, "kubectl get namespace kept", "Active")
 
 
 @pytest.mark.long

@@ -24,6 +24,7 @@ import {
   linkToAddresses,
   pathInAddress,
 } from "./hosting/static-site.js";
+import { keepListsCurrent } from "./kernels/current-lists.js";
 import { stopUnusedKernels } from "./kernels/unused-kernels.js";
 import { recall, remember } from "./memory.js";
 import { CourseBar } from "./menu/bar.js";
@@ -79,6 +80,7 @@ export const shellPlugin = {
 async function start(app, notebooks, rendermime, shell, palette, menu) {
   document.head.append(element("style", {}, styles));
   document.body.classList.add("k8s-theme");
+  keepListsCurrent(app.serviceManager.serverSettings);
   const course = new Course(app.serviceManager.contents);
   if (isStaticSite()) {
     guardSessions(app, course);

@@ -44,10 +44,8 @@ export function protocolOf(kernel) {
  * @param {string | null} root The working folder to run in, or null for the server's top folder.
  * @param {(protocol: Protocol) => Promise<Result>} action
  */
-export async function withNewKernel({ sessions, kernels, kernelspecs }, root, action) {
+export async function withNewKernel({ sessions, kernelspecs }, root, action) {
   await kernelspecs.ready;
-  // Closing a notebook asks for the list of kernels. If that arrived later, JupyterLab would take ours for dead.
-  await kernels.refreshRunning();
   const session = await sessions.startNew({
     path: PathExt.join(root === null ? "" : PathExt.join(root, "notebooks"), `transfer-${Date.now()}`),
     name: ONE_ACTION_NAME,
