@@ -270,7 +270,7 @@ class Trial:
         names = []
         if self._timeline.edited.keys().isdisjoint((*SETTINGS, *RESOURCES.values())):
             return
-        for subject in after.pods:
+        for subject, pods in after.pods.items():
             old, new = template_of(before.cluster, subject), template_of(self.fork, subject)
             if old is None or new is None:
                 continue
@@ -281,7 +281,8 @@ class Trial:
                 for name in sources
             )
             containers = [one for one in new["spec"]["containers"] if one not in old["spec"]["containers"]]
-            if has_new_values or any(self.fork.view.servers.ports(one) is None for one in containers):
+            is_assumed = has_new_values or any(self.fork.view.servers.ports(one) is None for one in containers)
+            if is_assumed and not (self.fork.view.coverage and self._unknown_repair(subject, pods)):
                 names.append(subject[2])
         if names:
             yield f"The new image or settings of {enumeration(names)} are assumed to work. Only a real run can tell."

@@ -346,6 +346,14 @@ def test_no_edit_is_known_to_repair_a_crash(change: str) -> None:
     assert "OutcomeUnknown" in copy.kubectl("get pods -l app=mailer -n shop").stdout
 
 
+def test_what_if_does_not_assume_that_a_crashed_container_works_with_other_settings() -> None:
+    impact = load(exported()).what_if("kubectl set env deployment/mailer deployment/web FOO=bar -n shop")
+    assert impact.unknown.cause == "changed container"
+    (assumption,) = (note for note in impact.notes if "assumed to work" in note)
+    assert "web" in assumption
+    assert "mailer" not in assumption
+
+
 @pytest.mark.slow
 def test_a_rollback_to_settings_that_were_observed_to_work_succeeds() -> None:
     real = original()
