@@ -59,7 +59,8 @@ def _near_miss(side: DirectionVerdict, connection: Connection, behavior: PluginB
     # A rule without peers, such as one for DNS, is about this peer only if there is no other rule.
     for_this_peer = [rule for rule in side.findings if rule.peers_fit and (rule.peer or len(side.findings) == 1)]
     if for_this_peer:
-        return {"open_ports": tuple(_port_text(entry) for match in for_this_peer for entry in match.rule.ports)}
+        entries = [entry for match in for_this_peer for entry in match.rule.ports]
+        return {"open_ports": tuple(_port_text(entry, connection.protocol) for entry in entries)}
     wanted: dict[str, list[str]] = defaultdict(list)
     for rule in side.findings:
         for mismatch in _only_mismatches(rule, connection, side.direction, behavior) if rule.ports_fit else ():
@@ -83,9 +84,12 @@ def _only_mismatches(
     return single
 
 
-def _port_text(entry: Ports) -> str:
+def _port_text(entry: Ports, used_protocol: str) -> str:
     span = str(entry.first) if entry.first == entry.last else f"{entry.first}-{entry.last}"
-    return _with_protocol(entry.name or span, entry.protocol)
+    port = entry.name or span
+    if entry.protocol not in ("", used_protocol):
+        return f"{port}/{entry.protocol}"  # Even TCP, because the protocol may be the only difference.
+    return _with_protocol(port, entry.protocol)
 
 
 def _with_protocol(port: str, protocol: str) -> str:

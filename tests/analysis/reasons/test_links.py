@@ -137,6 +137,16 @@ def test_a_policy_behind_blocked_dns_is_traced_from_the_real_client(allowed: str
     assert not set(explanation.warnings) & set(explanation.notes)
 
 
+def test_a_rule_that_opens_dns_only_over_tcp_is_shown_with_its_protocol() -> None:
+    cluster = Cluster(nodes=1)
+    cluster.shell("kubectl run api --image=nginx; kubectl expose pod api --port=80; kubectl run front --image=nginx")
+    rules = {"podSelector": {}, "policyTypes": ["Egress"], "egress": [{"ports": [{"port": 53}]}]}
+    cluster.create(
+        {"apiVersion": "networking.k8s.io/v1", "kind": "NetworkPolicy", "metadata": {"name": "dns"}, "spec": rules}
+    )
+    assert "opens only port 53/TCP" in str(audited(cluster, cluster.explain("service/api")))
+
+
 def finding(name: str, namespace: str = "default", kind: str = "Pod", **facts: str) -> Finding:
     return Finding(Severity.ERROR, (Reason(Code.EVICTION_REFUSED, (kind, namespace, name), facts),))
 
