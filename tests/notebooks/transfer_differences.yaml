@@ -25,3 +25,5 @@ text:
   10-distroless-images:
     kubectl rollout undo: kubectl 1.34 does not print the warning about kubectl apply.
     kubectl debug $pod -it: Without a terminal, a real kubectl warns, and it cannot attach to a command that has already ended.
+  12-troubleshooting:
+    kubectl get networkpolicies: A real kubectl starts the error with "Error from server (UnknownInCopy)".

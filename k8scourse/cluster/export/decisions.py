@@ -10,13 +10,12 @@ from k8scourse.cluster.export.coverage import BUDGETS, Coverage
 from k8scourse.kube.apiserver.authorization.policy import Policy
 from k8scourse.kube.apiserver.custom_resources.versions import DEFINITIONS
 from k8scourse.kube.apiserver.eviction import counts_for_budgets
-from k8scourse.kube.apiserver.request import JSON, Request, Response
+from k8scourse.kube.apiserver.request import JSON, Request, Response, declined
 from k8scourse.kube.apiserver.server import APIServer
 from k8scourse.kube.apiserver.writing import parse_body
 from k8scourse.kube.kinds.registry import Registry, UnknownResourceError
 from k8scourse.kube.machinery.fieldpath import get_path
-from k8scourse.kube.machinery.status import failure
-from k8scourse.kube.machinery.unknown import UNKNOWN_REASON, Unknown, UnknownResultError
+from k8scourse.kube.machinery.unknown import Unknown, UnknownResultError
 
 _WITHOUT_DEFINITION = ("*", "users", "groups", "uids", "userextras", "signers")
 """What rules can name although no server has a definition of it."""
@@ -83,7 +82,7 @@ class Decisions:
         try:
             response = self._server.handle(request)
         except UnknownResultError as error:  # A command in a container has sent a request.
-            return _declined(error.unknown)
+            return declined(error.unknown)
         checks = self._server.access_checks
         if response.code == HTTPStatus.FORBIDDEN and checks is not earlier and not checks[-1].allowed:
             return _unless_unknown(response, self._coverage.unknown_access(checks[-1].info.namespace))
@@ -130,9 +129,4 @@ def _allows_everything(rule: dict[str, list[str]]) -> bool:
 
 
 def _unless_unknown(response: Response, unknown: Unknown | None) -> Response:
-    return response if unknown is None else _declined(unknown)
-
-
-def _declined(unknown: Unknown) -> Response:
-    error = failure(HTTPStatus.NOT_IMPLEMENTED.value, UNKNOWN_REASON, f"the result is unknown. {unknown}")
-    return Response(error.code, error.status, unknown=unknown)
+    return response if unknown is None else declined(unknown)

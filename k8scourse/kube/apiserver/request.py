@@ -8,6 +8,7 @@ from __future__ import annotations
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from functools import lru_cache
+from http import HTTPStatus
 from typing import Any
 from urllib.parse import parse_qsl, unquote
 
@@ -20,7 +21,8 @@ from k8scourse.kube.machinery.labels import (
     parse_selector,
 )
 from k8scourse.kube.machinery.names import is_path_segment_name
-from k8scourse.kube.machinery.unknown import Unknown
+from k8scourse.kube.machinery.status import failure
+from k8scourse.kube.machinery.unknown import UNKNOWN_REASON, Unknown
 
 JSON = "application/json"
 YAML = "application/yaml"
@@ -124,6 +126,12 @@ class Response:
     def ok(self) -> bool:
         """Whether the request succeeded."""
         return self.code < 400
+
+
+def declined(unknown: Unknown) -> Response:
+    """Return the error with which the copy of a real cluster refuses to guess."""
+    error = failure(HTTPStatus.NOT_IMPLEMENTED.value, UNKNOWN_REASON, f"the result is unknown. {unknown}")
+    return Response(error.code, error.status, unknown=unknown)
 
 
 _VERBS = {"POST": "create", "GET": "get", "HEAD": "get", "PUT": "update", "PATCH": "patch", "DELETE": "delete"}

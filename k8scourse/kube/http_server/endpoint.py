@@ -7,7 +7,7 @@ from collections.abc import Callable
 from typing import Protocol, TypeVar
 
 from k8scourse.kube.apiserver.object_cache import ObjectCache
-from k8scourse.kube.apiserver.request import Request, Response
+from k8scourse.kube.apiserver.request import Request, Response, declined
 from k8scourse.kube.apiserver.storage import Listener, key_prefix
 from k8scourse.kube.etcd.store import Store
 from k8scourse.kube.http_server.access import RequestAuthenticator
@@ -80,7 +80,7 @@ class Endpoint:
 
         def work() -> Response:
             # Log under the same lock so that the timestamp matches the response.
-            response = self.cluster.handle(request)
+            response = _for_real_client(request, self.cluster.handle(request))
             self.record.add(request, response, self.cluster.now)
             return response
 
@@ -112,3 +112,12 @@ class Endpoint:
         if error is not None:
             message = "the simulation failed while advancing time"
             asyncio.get_running_loop().call_exception_handler({"message": message, "exception": error})
+
+
+def _for_real_client(request: Request, response: Response) -> Response:
+    """Say in the terms of the Kubernetes API what is unknown or assumed, because a real client reads nothing else."""
+    # A client would take the list for complete. A single object stays readable, or `kubectl apply` could not work.
+    if response.unknown is not None and response.ok and request.info.verb == "list":
+        return declined(response.unknown)
+    response.warnings = (*response.warnings, *response.notes)
+    return response
