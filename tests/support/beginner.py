@@ -138,7 +138,7 @@ def _feedback(card: Mapping[str, Any], place: str) -> Iterator[Text]:
 
 
 def _pictures(view: View, place: str) -> Iterator[Text]:
-    """Yield what the first picture has played, and then what each tab shows."""
+    """Yield what the first picture has played, and then what each tab shows, also of a selected object."""
     panels = view.workbench.panels
     cluster = view.workbench.cluster
     titles = panels.describe(cluster)["titles"]
@@ -152,6 +152,15 @@ def _pictures(view: View, place: str) -> Iterator[Text]:
                 shown += [step["scene"], step["caption"]]
         for markup in dict.fromkeys(shown):
             yield Text(f"{place}, picture {title}", _words_in(markup), "verbatim")
+        if isinstance(picture, LivePicture):
+            yield from _selections(picture, f"{place}, picture {title}")
+
+
+def _selections(picture: LivePicture, place: str) -> Iterator[Text]:
+    """Yield what the picture says about each object that the learner can select."""
+    select = picture.message_handlers()["details"]
+    for key in dict.fromkeys(re.findall(r'data-key="([^"]+)"', picture.present["scene"])):
+        yield Text(f"{place}, selecting {key}", _words_in(select({"key": unescape(key)})["html"]), "verbatim")
 
 
 def _words_in(markup: str) -> str:

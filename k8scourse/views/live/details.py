@@ -3,7 +3,7 @@
 from __future__ import annotations
 
 import shlex
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Collection, Iterable
 from typing import TYPE_CHECKING
 
 from k8scourse.analysis.explain.dispatch import explain
@@ -15,6 +15,7 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.views.drawing.markup import Html, element, fragment, paragraphs, prose
 from k8scourse.views.live.disclosure import EVERYTHING, Disclosure, Explanation
+from k8scourse.views.live.plain_details import PURPOSES, plain_details
 from k8scourse.views.live.scene import Scene
 from k8scourse.views.live.scene_builder import SceneBuilder
 
@@ -49,7 +50,10 @@ def details(
     command = f"kubectl describe {kind.lower()} {name}"
     if namespace and not namespace == cluster.control.kube_config().namespace == "default":
         command += f" -n {namespace}"
-    texts, confirming = disclosure.explanation(lambda: _explained(cluster, obj, lesson_notes))
+    if "plain" in builder.fields and kind in PURPOSES:
+        texts, confirming = disclosure.explanation(lambda: _explained_plainly(cluster, obj, builder.fields))
+    else:
+        texts, confirming = disclosure.explanation(lambda: _explained(cluster, obj, lesson_notes))
     shown = dict.fromkeys([command, *confirming])
     return _described(f"{kind} {name}", map(prose, texts), *shown)
 
@@ -74,6 +78,10 @@ def _explained(cluster: BaseCluster, obj: Object, lesson_notes: Callable[[list[s
     return texts, list(commands(explanation.findings))
 
 
+def _explained_plainly(cluster: BaseCluster, obj: Object, fields: Collection[str]) -> Explanation:
+    return [*plain_details(cluster, obj, fields), *_assumptions(cluster, obj)], []
+
+
 def _subject_details(kind: str, name: str) -> Html:
     flag = "--as" if kind == "User" else "--as=someone --as-group"
     texts = [
@@ -90,6 +98,11 @@ def _about_pod(cluster: BaseCluster, obj: Object) -> list[str]:
     facts = [f"Container {container['name']}: {container['image']}" for container in obj["spec"]["containers"]]
     if labels := obj["metadata"].get("labels"):
         facts.append("Labels: " + ", ".join(f"{key}={value}" for key, value in labels.items()))
-    if (kubelet := cluster.view.find_component(Kubelet)) is not None:
-        facts += map(format_note, kubelet.notes.of(obj))
-    return facts
+    return [*facts, *_assumptions(cluster, obj)]
+
+
+def _assumptions(cluster: BaseCluster, obj: Object) -> list[str]:
+    kubelet = cluster.view.find_component(Kubelet)
+    if obj["kind"] != "Pod" or kubelet is None:
+        return []
+    return [format_note(note) for note in kubelet.notes.of(obj)]

@@ -51,3 +51,17 @@ def test_a_card_that_is_no_object_brings_its_own_details(key, text, commands):
     scene = Scene(nodes=[Card("gone", "1", "Node", "gone", members=[None, *layers])])
     shown = details(Cluster(nodes=1), key, SceneBuilder(), scene, list)
     assert (texts(shown, "p"), values(shown, "data-command")) == ([text], commands)
+
+
+@pytest.mark.parametrize(("fields", "labels"), [(["plain"], []), (["plain", "labels"], ["Labels: app=web"])])
+def test_a_beginner_reads_what_a_pod_is_and_its_labels_only_if_the_picture_draws_them(fields, labels):
+    cluster = Cluster(nodes=1)
+    cluster.shell("kubectl create deployment web --image=nginx:typo; sleep 30")
+    name = cluster.kubectl("get pods -o jsonpath={.items[0].metadata.name}").stdout
+    arguments = (cluster, f"Pod/default/{name}", SceneBuilder(fields), Scene(), list)
+    purpose, state, *facts, symptom = texts(details(*arguments), "p")
+    assert purpose == "A Pod is one copy of a program."
+    assert state.startswith("This one is a copy of nginx:typo, on the node n1.")
+    assert facts == labels
+    assert symptom == f"The node cannot pull the image of the Pod {name}."
+    assert "typo" not in details(*arguments, SymptomsOnly())
