@@ -89,7 +89,7 @@ def preview_caption(before: BaseCluster, preview: Preview) -> str:
         kind, _, name = write.key.split("/", 2)
         edits.append(f"{'change' if write.old else 'create'} the {kind} **{name}**")
     sentences = [f"**Apply** would {enumeration(edits)}.", *harm_sentences(preview), *_connection_changes(preview)]
-    if placements := _placements(_changed_pods(before, preview.cluster)):
+    if placements := _placements(_affected_pods(before, preview)):
         sentences.append(f"{f'After {preview.seconds} seconds' if preview.seconds else 'Then'}, {placements}.")
     return " ".join(sentences)
 
@@ -99,6 +99,20 @@ def _changed_pods(before: BaseCluster, after: BaseCluster) -> list[Object]:
     # In the copy of a real cluster, the system's Pods are the user's too.
     pods = [pod for pod in after.view.informers.list("pods") if after.view.config.copy or not is_system(pod)]
     return [pod for pod in pods if versions.get(key_of(pod)) != pod["metadata"]["resourceVersion"]]
+
+
+def _affected_pods(before: BaseCluster, preview: Preview) -> list[Object]:
+    """Return the changed Pods, except for those that would come to the same state without the manifest."""
+    changed = _changed_pods(before, preview.cluster)
+    is_at_rest = all(pod_state(pod) in ("ready", "done") for pod in before.view.informers.list("pods"))
+    if is_at_rest or not (changed and preview.seconds):
+        return changed
+    untouched = before.fork()
+    untouched.limit_steps(MAX_STEPS)
+    with suppress(StepLimitError):
+        untouched.run(f"{preview.seconds}s")
+    anyway = {key_of(pod): (pod["spec"], pod_state(pod)) for pod in untouched.view.informers.list("pods")}
+    return [pod for pod in changed if anyway.get(key_of(pod)) != (pod["spec"], pod_state(pod))]
 
 
 def _is_changing(pod: Object) -> bool:

@@ -16,8 +16,8 @@ HOMELESS = {"containers": [container()], "nodeSelector": {"disk": "ssd"}}
 WITH_CLAIM = {"containers": [container()], "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "a"}}]}
 
 
-def caption_for(script: str) -> str:
-    cluster = cluster_after("kubectl create deployment web --image=nginx; sleep 10", start_delays=True)
+def caption_for(script: str, earlier: str = "") -> str:
+    cluster = cluster_after(f"kubectl create deployment web --image=nginx; sleep 10\n{earlier}", start_delays=True)
     fork = cluster.fork()
     fork.shell(script)
     return unmarked(preview_caption(cluster, preview_of(cluster, fork, "", [])))
@@ -39,6 +39,27 @@ def caption_for(script: str) -> str:
 )
 def test_a_preview_waits_up_to_a_minute_and_counts_only_the_pods_that_change(script, effect):
     assert caption_for(script) == f"Apply would {effect}"
+
+
+CRASHING = "kubectl run old --image=busybox -- false; sleep 5"
+NEW_POD = "create the Pod work. After 60 seconds, 1 Pod would not be ready."
+
+
+@pytest.mark.parametrize(
+    ("earlier", "script", "effect"),
+    [
+        (CRASHING, apply("v1", "Pod", UNREADY), NEW_POD),
+        ("kubectl set image deployment/web nginx=nginx:1.27", apply("v1", "Pod", UNREADY), NEW_POD),
+        (
+            "kubectl run old --image=nginx:typo; sleep 5",
+            "kubectl set image pod/old old=nginx; sleep 30",
+            "change the Pod old. Then, 1 Pod would be ready on n1.",
+        ),
+    ],
+    ids=["crash", "rollout", "repair"],
+)
+def test_a_preview_does_not_count_what_would_happen_without_the_change(earlier, script, effect):
+    assert caption_for(script, earlier) == f"Apply would {effect}"
 
 
 POLICY = """apiVersion: networking.k8s.io/v1
