@@ -234,6 +234,11 @@ class LivePicture(CourseWidget):
         self._audience.since = self.cluster.now
         self.refresh()
 
+    def return_to_subject(self) -> None:
+        """Show the workload that the fields name again, if trying a connection has turned the picture to another."""
+        if self._builder.return_to_subject():
+            self.refresh()
+
     def show_marks(self, marks: Marks) -> None:
         """Change the goals that are ticked in the present."""
         self._marks = marks

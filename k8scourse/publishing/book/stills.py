@@ -165,6 +165,8 @@ class _Lesson:
         # A reader has not watched the outage that is over, and would blame it on these commands.
         if self.view and commands and traffic and traffic["failed"] and not traffic["error"]:
             self.view.restart_counts()
+        if self.view and commands:
+            self.view.return_to_subject()
         self._before = self.view and self.view.present
         return all(map(self._run, commands))
 

@@ -71,6 +71,14 @@ class ConnectionSceneBuilder(SceneBuilder):
         self._focus = name
         self._is_chosen = True
 
+    def return_to_subject(self) -> bool:
+        named = [peer.id for peer in self._graph.clients if f"focus={peer.name}" in self.fields] if self._graph else []
+        if self._tried is None or not named or self._focus in named:
+            return False
+        self._tried = None
+        self._focus = named[0]
+        return True
+
     def caveats(self, cluster: BaseCluster) -> list[str]:
         unknown = next((arrow.unknown for arrow in self._graph.arrows if arrow.unknown), None) if self._graph else None
         notes = [str(unknown)] if unknown else []

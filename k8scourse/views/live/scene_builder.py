@@ -142,6 +142,10 @@ class SceneBuilder:
         """Return whether the scenes depend on objects of a kind."""
         return kind in self.kinds
 
+    def return_to_subject(self) -> bool:
+        """Turn back to what the fields name, if a test by the user has turned away from it. Returns whether it had."""
+        return False
+
     def caveats(self, cluster: BaseCluster) -> list[str]:
         """Return why the real cluster may differ from this picture of its copy."""
         return []

@@ -357,7 +357,9 @@ def _shortened(groups: list[_Group], told: int) -> list[_Group]:
         if len(groups) > max(MAX_STEPS - 2 * told, 2):
             groups = _without_details(groups, rank, len(groups))
     if len(groups) > MAX_STEPS:
-        groups = _without_repetitions(groups, lambda group: group.events[0].topic or group.events[0].sentence)
+        groups = _without_repetitions(groups, _topic)
+    if len(groups) > MAX_STEPS:
+        groups = _without_repeated_commands(groups)
     # A long command begins with its preparations, and ends with its result.
     groups = [*_without_details(groups[:-3], 2, len(groups) - MAX_STEPS), *groups[-3:]]
     if len(groups) <= MAX_STEPS:
@@ -398,11 +400,34 @@ def _without_repetitions(groups: list[_Group], gist: Callable[[_Group], Hashable
             seen.clear()
         marked.append((gist(group) in seen and not group.is_essential, group))
         seen.add(gist(group))
+    return [*_with_merged_runs(marked), *groups[-1:]]
+
+
+def _without_repeated_commands(groups: list[_Group]) -> list[_Group]:
+    """Make one step of a loop's later rounds. Folding single steps of them would leave effects without their causes."""
+    seen: set[Hashable] = set()
+    is_later_round = False
+    marked = []
+    for group in groups[:-1]:
+        gist = group.caption if group.is_command else _topic(group)
+        if group.is_command:
+            is_later_round = gist in seen
+        marked.append((is_later_round and gist in seen and not group.cause, group))
+        seen.add(gist)
+    return [*_with_merged_runs(marked), *groups[-1:]]
+
+
+def _topic(group: _Group) -> Hashable:
+    return group.events[0].topic or group.events[0].sentence
+
+
+def _with_merged_runs(marked: list[tuple[bool, _Group]]) -> list[_Group]:
+    """Return the steps, with one in place of each long run of those that are marked as repeated."""
     kept = []
     for is_repeated, pairs in groupby(marked, key=lambda pair: pair[0]):
         run = [group for _, group in pairs]
         kept += [_merged(run, "These steps repeat.")] if is_repeated and len(run) > 2 else run
-    return [*kept, *groups[-1:]]
+    return kept
 
 
 def _merged(groups: list[_Group], caption: str) -> _Group:

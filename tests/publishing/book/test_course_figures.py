@@ -84,5 +84,19 @@ def test_no_figure_offers_a_click(figures: Figures) -> None:
 
 def test_the_figures_of_default_deny_center_on_the_shop_and_name_its_visitors(figures: Figures) -> None:
     denied, allowed = (still for (file, _), still in figures.items() if file.endswith("default-deny.ipynb"))
-    assert all('data-key="Workload/default/web"' in step["scene"] for step in (*denied.steps, *allowed.steps))
+    assert all('data-key="Workload/default/web"' in frame["scene"] for frame in (*frames(denied), *frames(allowed)))
     assert any("no ingress rule allows the visitors on port 8080" in caption(step) for step in denied.steps)
+
+
+def test_a_figure_opens_on_the_workload_that_its_first_step_shows(figures: Figures) -> None:
+    center = re.compile(r'data-key="Workload/[^"]+"')
+    for place, still in figures.items():
+        assert center.findall(still.before["scene"]) == center.findall(still.steps[0]["scene"]), place
+
+
+def test_the_pods_of_a_wave_start_only_after_the_autoscaler_has_asked_for_them(figures: Figures) -> None:
+    [waves] = (still for (file, _), still in figures.items() if file.endswith("scaling-behavior.ipynb"))
+    rounds = " ".join(map(caption, waves.steps)).split("You created the Pod crowd.")[1:]
+    assert rounds
+    for told in rounds:
+        assert re.search("from 2 to 6.*started web-.*from 6 to 2", told)
