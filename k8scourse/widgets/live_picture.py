@@ -352,7 +352,7 @@ class LivePicture(CourseWidget):
     def _preview_frame(self, preview: Preview) -> PreviewFrame:
         fork = preview.cluster
         builder, scene, affected = self._preview_scene(preview)
-        written = [write.key for write in preview.writes if not write.key.startswith("Node/")]
+        written = {write.key for write in preview.writes if not write.key.startswith("Node/")} - preview.unaffected
         traffic = self._traffic_on(fork, builder.objects_of(fork))
         frame: PreviewFrame = {
             "traffic": self._shown_traffic(scene, traffic),

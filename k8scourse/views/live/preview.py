@@ -47,6 +47,7 @@ class Preview:
         seconds: The virtual time that has passed on the fork.
         notes: What kubectl has said is assumed or not simulated.
         impact: Whom it would harm, or None if that is not to be shown.
+        unaffected: The keys of the Pods that would change in the same way without the manifest.
     """
 
     cluster: BaseCluster
@@ -56,6 +57,7 @@ class Preview:
     seconds: int
     notes: Sequence[str] = ()
     impact: Impact | None = None
+    unaffected: frozenset[str] = frozenset()
 
     @property
     def edits(self) -> list[Write]:
@@ -79,7 +81,8 @@ def preview_of(
             fork.run(f"{_STEP_SECONDS}s")
             seconds += _STEP_SECONDS
     impact = trial.impact() if trial else None
-    return Preview(fork, text, objects, list(writes_since(fork, before.revision)), seconds, notes, impact)
+    writes = list(writes_since(fork, before.revision))
+    return Preview(fork, text, objects, writes, seconds, notes, impact, _unaffected_pods(before, fork, seconds))
 
 
 def preview_caption(before: BaseCluster, preview: Preview) -> str:
@@ -89,7 +92,8 @@ def preview_caption(before: BaseCluster, preview: Preview) -> str:
         kind, _, name = write.key.split("/", 2)
         edits.append(f"{'change' if write.old else 'create'} the {kind} **{name}**")
     sentences = [f"**Apply** would {enumeration(edits)}.", *harm_sentences(preview), *_connection_changes(preview)]
-    if placements := _placements(_affected_pods(before, preview)):
+    pods = [pod for pod in _changed_pods(before, preview.cluster) if key_of(pod) not in preview.unaffected]
+    if placements := _placements(pods):
         sentences.append(f"{f'After {preview.seconds} seconds' if preview.seconds else 'Then'}, {placements}.")
     return " ".join(sentences)
 
@@ -101,18 +105,21 @@ def _changed_pods(before: BaseCluster, after: BaseCluster) -> list[Object]:
     return [pod for pod in pods if versions.get(key_of(pod)) != pod["metadata"]["resourceVersion"]]
 
 
-def _affected_pods(before: BaseCluster, preview: Preview) -> list[Object]:
-    """Return the changed Pods, except for those that would come to the same state without the manifest."""
-    changed = _changed_pods(before, preview.cluster)
-    is_at_rest = all(pod_state(pod) in ("ready", "done") for pod in before.view.informers.list("pods"))
-    if is_at_rest or not (changed and preview.seconds):
-        return changed
+def _unaffected_pods(before: BaseCluster, after: BaseCluster, seconds: int) -> frozenset[str]:
+    """Return the keys of the changed Pods that come to the same state if only the time passes."""
+    if not seconds or all(pod_state(pod) in ("ready", "done") for pod in before.view.informers.list("pods")):
+        return frozenset()
     untouched = before.fork()
     untouched.limit_steps(MAX_STEPS)
     with suppress(StepLimitError):
-        untouched.run(f"{preview.seconds}s")
-    anyway = {key_of(pod): (pod["spec"], pod_state(pod)) for pod in untouched.view.informers.list("pods")}
-    return [pod for pod in changed if anyway.get(key_of(pod)) != (pod["spec"], pod_state(pod))]
+        untouched.run(f"{seconds}s")
+    anyway = {key_of(pod): _outcome(pod) for pod in untouched.view.informers.list("pods")}
+    changed = _changed_pods(before, after)
+    return frozenset(key_of(pod) for pod in changed if anyway.get(key_of(pod)) == _outcome(pod))
+
+
+def _outcome(pod: Object) -> tuple[object, ...]:
+    return pod["metadata"].get("labels"), pod["metadata"].get("annotations"), pod["spec"], pod_state(pod)
 
 
 def _is_changing(pod: Object) -> bool:
