@@ -60,7 +60,9 @@ def _start_page(outline: Outline) -> dict[str, Any]:
         "The **Course** menu at the top lists all lessons, and its **Continue** opens your next step.\n\n"
         + topics_table(outline.chapters, "", columns=2)
     )
-    notebook["cells"].remove(cells["shortcuts"])
+    # The other paragraphs of this cell lead to chapters that the teacher may have left out.
+    paragraphs = cells["shortcuts"]["source"].split("\n\n")
+    cells["shortcuts"]["source"] = next(paragraph for paragraph in paragraphs if "](widgets.ipynb)" in paragraph)
     return notebook
 
 

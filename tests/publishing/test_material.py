@@ -43,6 +43,14 @@ def test_without_a_list_the_course_is_the_built_in_one(course: Path) -> None:
     assert list(material_of(load_course(course)).files) == ["course.yaml"]
 
 
+def test_the_start_page_leads_to_the_widgets_but_to_no_chapter_that_is_left_out(course: Path) -> None:
+    start = material_of(load_course(course)).files["notebooks/00-start.ipynb"].decode()
+    assert "[widget gallery](widgets.ipynb)" in start
+    assert "11-releasing-and-routing" not in start
+    with using_course(course):
+        assert "widgets.ipynb" in [page.file for page in course_outline().reference]
+
+
 def test_prerequisites_that_are_left_out_or_come_later_are_named(course: Path) -> None:
     def warnings(chapters: str) -> str:
         (course / "course.yaml").write_text(f"title: Test\nchapters: [{chapters}]")
