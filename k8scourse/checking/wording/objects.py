@@ -23,6 +23,9 @@ _COMPARISONS: dict[str, Callable[[Any], str]] = {
 }
 """A regular expression has no entry, because only the goal can say what it means."""
 
+_JOB_STATES = {"status.active": "active", "status.failed": "failed", "status.succeeded": "successful"}
+"""These fields count Pods, and a goal uses them to select the Jobs whose one Pod is in that state."""
+
 BOUNDS = {"at_least": "at least", "at_most": "at most"}
 
 
@@ -65,8 +68,14 @@ def count(argument: Argument) -> str | None:
     kind, number = argument["kind"], argument["equals"]
     if kind == "EndpointSlice":
         return None
-    rules = [f"{field_name(path)} is {plain(wanted)}" for path, wanted in argument.get("where", {}).items()]
-    objects = f"is 1 {kind}" if number == 1 else f"are {number or 'no'} {plural_kind(kind)}"
+    rules = []
+    noun = kind
+    for path, wanted in argument.get("where", {}).items():
+        if kind == "Job" and wanted == 1 and path in _JOB_STATES:
+            noun = f"{_JOB_STATES[path]} {noun}"
+        else:
+            rules.append(f"{field_name(path)} is {plain(wanted)}")
+    objects = f"is 1 {noun}" if number == 1 else f"are {number or 'no'} {plural_kind(noun)}"
     return f"there {objects}{_scope(argument)}{' whose ' if rules else ''}{' and whose '.join(rules)}"
 
 

@@ -23,3 +23,8 @@ def test_the_ready_endpoints_of_all_slices_are_counted(is_ready, text):
     obj = {"endpoints": [{"conditions": {"ready": ready}} for ready in (is_ready, False)], "ports": [{"port": 80}]}
     found = ObjectCount((obj,), (obj,))
     assert describe_count(found, {"kind": "EndpointSlice"}, is_alone=False) == f"the Service has {text}"
+
+
+def test_jobs_are_counted_by_their_state_and_not_by_its_field():
+    argument = {"kind": "Job", "equals": 3, "where": {"status.failed": 1}}
+    assert describe_count(ObjectCount((), ()), argument, is_alone=True) == "there are no failed Jobs"
