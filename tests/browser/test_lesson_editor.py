@@ -6,7 +6,7 @@ from playwright.sync_api import Page, expect
 
 from tests.support.browser.learner import Learner
 from tests.support.own_course import create_own_course
-from tools.browser.lab import axe_findings, running_preview, set_theme
+from tools.browser.lab import Lab, axe_findings, running_preview, set_theme
 
 
 def test_the_editor_opens_in_the_lessons_workbench_and_keeps_its_edits(page: Page, tmp_path: Path) -> None:
@@ -64,3 +64,31 @@ def test_the_editor_opens_in_the_lessons_workbench_and_keeps_its_edits(page: Pag
         learner.dock.get_by_role("button", name="Revert").click()
         expect(choice).to_have_attribute("aria-pressed", "false")
         learner.look("editor-reloaded")
+
+
+def test_a_control_shows_its_whole_line_and_previews_only_its_own_effect(page: Page, course_lab: Lab) -> None:
+    learner = Learner(page, course_lab, "Kubernetes without a cluster")
+    page.goto(f"{course_lab.url}/lab/tree/notebooks/10-distroless-images/08-container-command.ipynb")
+    learner.expect_notebook("Commands and probes without a shell")
+    learner.expect_cluster("Lesson's cluster")
+    learner.run_cell("kubectl patch deployment albums")
+    learner.run_cell("ManifestEditor")
+    expect(learner.dock).to_contain_text("1 Pod would not be ready")
+    text = learner.dock.locator(".cm-content")
+    scroller = learner.dock.locator(".cm-scroller").element_handle()
+    whole_line = learner.dock.get_by_role("group", name="command").get_by_role("button", name="the whole line")
+    page.wait_for_function("(node) => node.scrollWidth === node.clientWidth", arg=scroller)
+    whole_line.click()
+    expect(text).to_contain_text("- photo_shop")
+    expect(learner.dock).to_contain_text("1 Pod would be ready")
+    page.wait_for_function("(node) => node.scrollWidth === node.clientWidth", arg=scroller)
+    learner.look("command-chosen")
+
+    # The indentation puts the value beyond the editor's edge.
+    indent = " " * 36
+    learner.edit(f"spec:\n  containers:\n{indent}- command:\n{indent}    - sh")
+    learner.dock.get_by_role("button", name="only the role").click()
+    expect(text).to_contain_text("- albums")
+    page.wait_for_function("(node) => node.scrollLeft > 0", arg=scroller)
+    expect(text.get_by_text("albums")).to_be_in_viewport(ratio=0.9)
+    learner.look("command-scrolled")

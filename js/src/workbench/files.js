@@ -31,6 +31,8 @@ import { markSelected, tabButton } from "./layout.js";
  */
 
 const SAVE_DELAY_MS = 250;
+/** The room in pixels beside a change, for a closing bracket or quote. */
+const CHANGE_MARGIN = 24;
 const FAILURE = "The simulator failed while it saved a file.";
 /** More files than this, or longer names, do not fit beside the buttons, and are offered in a list. */
 const MAX_TABS = 2;
@@ -78,14 +80,28 @@ function keepVisible(view, positions, resize) {
 }
 
 /**
- * Brings a position into view. CodeMirror would also scroll the notebook, away from a slider that is being dragged.
+ * Brings a change into view. Only one within a line scrolls sideways, which hides the start of the others.
+ * CodeMirror would also scroll the notebook, away from a slider that is being dragged.
  * @param {EditorView} view
- * @param {number} position
+ * @param {{from: number, insert: string}} change
  */
-function scrollTo(view, position) {
-  const { top, bottom } = view.lineBlockAt(position);
+function scrollTo(view, { from, insert }) {
+  const { top, bottom } = view.lineBlockAt(from);
   const { scrollTop, clientHeight } = view.scrollDOM;
   if (top < scrollTop || bottom > scrollTop + clientHeight) view.scrollDOM.scrollTop = top - clientHeight / 2;
+  view.requestMeasure({
+    read() {
+      // The text may have become shorter since.
+      const end = view.coordsAtPos(Math.min(from + insert.length, view.state.doc.length));
+      if (!end || insert.includes("\n")) return 0;
+      const textEdge = view.contentDOM.getBoundingClientRect().left;
+      const room = view.scrollDOM.clientWidth - view.contentDOM.offsetLeft - CHANGE_MARGIN;
+      return Math.max(0, end.right - textEdge - room);
+    },
+    write(left) {
+      view.scrollDOM.scrollLeft = left;
+    },
+  });
 }
 
 /** A tabbed editor for the workbench's files. It draws the kernel's files with the page's pending edits. */
@@ -246,7 +262,7 @@ export class FileEditor {
     const annotations = Transaction.userEvent.of("replace");
     const changes = difference(view.state.doc.toString(), view.state.toText(text).toString());
     view.dispatch({ changes, annotations });
-    if (this.marksReplacements && !view.hasFocus) scrollTo(view, changes.from);
+    if (this.marksReplacements && !view.hasFocus) scrollTo(view, changes);
   }
 
   /**

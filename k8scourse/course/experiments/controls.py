@@ -20,6 +20,8 @@ from k8scourse.kube.machinery.fieldpath import (
 )
 from k8scourse.kube.machinery.yaml import Document, ManifestError, read_documents
 
+_MAX_LIST_COLUMNS = 42
+"""What the editor beside a lesson shows on a laptop. A longer list gets a line for each item."""
 _TRAILING_COMMENT = re.compile(r"""\s+#[^"']*$""")
 
 
@@ -195,17 +197,23 @@ def _entry_lines(key: str | int, value: Any, prefix: str, comment: str) -> list[
         return [prefix.rstrip()] if prefix.strip() else []
     entry = (value,) if isinstance(key, int) else {key: value}
     first, *others = yaml.dump(entry, Dumper=_Dumper, sort_keys=False, allow_unicode=True).splitlines()
+    if isinstance(value, list) and len(prefix + first) > _MAX_LIST_COLUMNS:
+        first, *others = yaml.dump(entry, Dumper=_BlockDumper, sort_keys=False, allow_unicode=True).splitlines()
     return [f"{prefix}{first}{comment}", *(" " * len(prefix) + line for line in others)]
 
 
-class _Dumper(yaml.SafeDumper):
-    """Writes YAML as the lessons do: lists are indented, and one of plain values takes a single line."""
+class _BlockDumper(yaml.SafeDumper):
+    """Writes YAML as the lessons do, with indented lists and double quotes."""
 
     def increase_indent(self, flow: bool = False, indentless: bool = False) -> None:
         super().increase_indent(flow, False)
 
     def choose_scalar_style(self) -> str:
         return super().choose_scalar_style().replace("'", '"')
+
+
+class _Dumper(_BlockDumper):
+    """Writes a list of plain values on a single line."""
 
     def represent_sequence(self, tag: str, sequence: Any, flow_style: bool | None = None) -> yaml.SequenceNode:
         is_plain = isinstance(sequence, list) and not any(isinstance(item, dict | list) for item in sequence)

@@ -31,7 +31,7 @@ FIELDS: dict[str, list[Any]] = {
     "spec.replicas": [1, 2, 0],
     "metadata.labels.team": [None, "10", "yes", "a: b # c"],
     "spec.strategy.rollingUpdate.maxSurge": [1, "25%"],
-    "spec.containers[0].command": [None, ["sh"], []],
+    "spec.containers[0].command": [None, ["sh"], [], ["python3", "-m", "photo_shop", "albums", "--debug"]],
     "spec.containers[0].args[1]": [None, "--debug"],
     "spec.containers[0].probe": [None, {"httpGet": {"path": "/", "headers": [{"name": "a"}]}}],
     "spec.containers[1]": [None, {"name": "sidecar"}],
@@ -52,6 +52,12 @@ def test_any_series_of_moves_changes_only_the_fields_of_the_controls(moves: list
         assert list(yaml.safe_load_all(text)) == [service, deployment]
         assert control.require_binding(text).selected == option
     assert "  # one is enough\n  # The shop itself\n" in text
+
+
+def test_a_list_that_is_too_long_for_the_editor_gets_a_line_for_each_item() -> None:
+    control = Control("Command", "command", [["sh", "-c"], ["sh", "-c", "python3 -m photo_shop albums --debug"]])
+    assert control.select("command: []\n", 0) == "command: [sh, -c]\n"
+    assert control.select("command: []\n", 1) == "command:\n  - sh\n  - -c\n  - python3 -m photo_shop albums --debug\n"
 
 
 def test_a_custom_value_selects_no_option_and_can_be_replaced() -> None:
