@@ -64,7 +64,7 @@ _PREMATURE = "Nothing goes wrong, but that proves something only when the earlie
 FIELDS = (
     *("labels", "ports", "namespaces", "node-labels", "taints", "capacity", "system", "annotations"),
     *("probes", "hooks", "strategy", "revisions", "code", "containers", "unwanted", "ConfigMap", "ingress", "egress"),
-    *("orders", "strangers", "colleagues", "plain"),
+    *("orders", "strangers", "colleagues", "plain", "basics"),
     *("files", "settings", "manifest", "log"),
 )
 """What a picture can draw in addition. The last row is for the inside of a Pod, and the one before it for visitors."""

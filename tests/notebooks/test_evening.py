@@ -19,8 +19,8 @@ EVENING = next(route for route in OUTLINE.routes if route.name == "evening")
 PAGES = [OUTLINE.start, *(page for page in OUTLINE.pages_on(EVENING) if page.minutes)]
 
 FURTHER_TERMS = (
-    "apply", "argument", "dry run", "endpoint", "environment variable", "event", "flag", "health check", "image",
-    "localhost", "log", "nginx", "probe", "Redis", "revision", "selector", "template",
+    "apply", "argument", "dry run", "endpoint", "environment variable", "event", "feasible", "flag", "health check",
+    "image", "localhost", "log", "nginx", "probe", "Redis", "revision", "selector", "template",
 )  # fmt: skip
 """What a beginner does not know either, but the glossary leaves out, or has only as part of a longer term."""
 MISTAKES = {

@@ -4,4 +4,4 @@ prepare:
 - kubectl run web --image=photo-shop:1.0 --labels=app=web
 - kubectl wait --for=condition=Ready pod/web --timeout=2m
 cluster: {nodes: 3}
-panels: [Cluster+labels, Owners]
+panels: [Cluster+labels+basics, Owners+basics]

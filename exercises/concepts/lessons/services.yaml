@@ -4,4 +4,4 @@ prepare:
 - kubectl run client --image=curlimages/curl:8.11.1 -- sleep infinity
 - kubectl rollout status deployment/web
 cluster: {nodes: 2}
-panels: [Cluster+labels+ports]
+panels: [Cluster+labels+ports+basics]

@@ -8,7 +8,7 @@ cluster: {nodes: 3, visitors: {url: "http://web"}}
 files:
   web.yaml: ""
   service.yaml: ""
-panels: [Cluster+labels+ports]
+panels: [Cluster+labels+ports+basics]
 wait: 1m
 rules:
   allow: [{kind: Pod}]

@@ -8,7 +8,7 @@ task: >-
   Visitors must get the same page as now, so first find out how that Pod was set up.
 stage: address
 cluster: {nodes: 2}
-panels: [Cluster+labels, Owners]
+panels: [Cluster+labels+basics, Owners+basics]
 changes:
   services.yaml: {"    app: web\n": "    app: storefront\n"}
 prepare:

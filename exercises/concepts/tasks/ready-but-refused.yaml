@@ -32,7 +32,7 @@ rules:
   limits:
   - {says: The Deployment is as its developers want it, kind: Deployment, name: web}
   - {says: repair the Service, rule: decoys}
-panels: [Cluster+labels+ports]
+panels: [Cluster+labels+ports+basics]
 goals:
 - goal: Visitors see the gallery, also after the Pods are replaced.
   feedback: >-

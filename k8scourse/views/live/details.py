@@ -50,7 +50,8 @@ def details(
     command = f"kubectl describe {kind.lower()} {name}"
     if namespace and not namespace == cluster.control.kube_config().namespace == "default":
         command += f" -n {namespace}"
-    if "plain" in builder.fields and kind in PURPOSES:
+    # `basics` is for lessons whose captions already name the components, but that have not explained them all.
+    if kind in PURPOSES and {"plain", "basics"}.intersection(builder.fields):
         texts, confirming = disclosure.explanation(lambda: _explained_plainly(cluster, obj, builder.fields))
     else:
         texts, confirming = disclosure.explanation(lambda: _explained(cluster, obj, lesson_notes))

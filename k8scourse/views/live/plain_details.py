@@ -21,6 +21,7 @@ PURPOSES = {
     "Pod": "A Pod is one copy of a program.",
     "Service": "A Service is an address. It passes each request on to one of its ready Pods.",
     "Deployment": "A Deployment asks for a number of Pods, and replaces any that are deleted.",
+    "ReplicaSet": "A ReplicaSet keeps a number of identical Pods running.",
     "Node": "A node is a machine on which Pods can run.",
 }
 """The kinds that a beginner meets first."""
@@ -33,7 +34,7 @@ def plain_details(cluster: BaseCluster, obj: Object, fields: Collection[str]) ->
         texts.append(_pod_state(obj))
         if "labels" in fields and (labels := settings.labels(obj)):
             texts.append(f"Labels: {', '.join(labels)}")
-    elif obj["kind"] == "Deployment":
+    elif obj["kind"] in ("Deployment", "ReplicaSet"):
         ready = get_path(obj, "status.readyReplicas") or 0
         texts.append(f"This one asks for {pluralize(obj['spec']['replicas'], 'Pod')}, and has {ready} ready.")
     if symptoms := _symptoms(cluster, obj):
