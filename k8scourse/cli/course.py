@@ -5,7 +5,16 @@ What needs the simulator is imported where it is used, because `grade` leaves th
 
 from __future__ import annotations
 
-__lazy_modules__ = ["k8scourse.checking.starting_state"]
+__lazy_modules__ = [
+    "k8scourse.checking.starting_state",
+    # Only the commands that grade need these, which import the workers and SQLAlchemy.
+    "k8scourse.cli",
+    "k8scourse.cli.grade",
+    "k8scourse.grading.gradebook.book",
+    "k8scourse.grading.gradebook.history",
+    "k8scourse.grading.reports",
+    "k8scourse.grading.reports.console",
+]
 
 import argparse
 import io
@@ -17,6 +26,7 @@ from pathlib import Path
 from k8scourse.checking.starting_state import BrokenTaskError
 from k8scourse.cli import autograder, grade, review
 from k8scourse.cli.grade import GradingJob, UsageError
+from k8scourse.cli.grading_options import add_review_options, add_run_options
 from k8scourse.cli.subparsers import SubParsers, add_verb, group_help
 from k8scourse.content.folders import FILES_FOLDER, content_dir, using_course
 from k8scourse.content.loader import (
@@ -97,8 +107,8 @@ def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:
     check = add("check", _check, "validate the configuration and your own lessons, tasks and experiments")
     check.add_argument("--variants", type=int, metavar="N", help="number of variants to validate")
     add("assign", _assign, "write the file for your learners to handouts/ASSIGNMENT")
-    grade.add_run_options(add("grade", _grade, "grade the submissions and write the results to grades/ASSIGNMENT"))
-    review.add_options(add("review", _review, "open a page to review the class and grade pending answers"))
+    add_run_options(add("grade", _grade, "grade the submissions and write the results to grades/ASSIGNMENT"))
+    add_review_options(add("review", _review, "open a page to review the class and grade pending answers"))
     add("autograder", _autograder, "build autograders/ASSIGNMENT.zip for Gradescope")
     add("total", _total, "combine the final grades of all assignments into grades/course-total.csv")
     add("slides", _slides, "write a presentation for each chapter to slides/")
@@ -169,7 +179,7 @@ def _add_demo(folder: Path) -> int:
     demo.add_class(folder)
     course = load_course(folder)
     options = argparse.ArgumentParser()
-    grade.add_run_options(options)
+    add_run_options(options)
     job = GradingJob.of(course, course.assignments[demo.ASSIGNMENT])
     args = options.parse_args(["--jobs", "1"])
     grade.run(args, job, io.StringIO())

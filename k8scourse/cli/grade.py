@@ -4,7 +4,6 @@ from __future__ import annotations
 
 import argparse
 import itertools
-import os
 import sys
 import tempfile
 import time
@@ -37,7 +36,7 @@ from k8scourse.grading.gradebook.book import Gradebook
 from k8scourse.grading.gradebook.database import GradebookError
 from k8scourse.grading.gradebook.history import current_author
 from k8scourse.grading.gradebook.uploads import EVERYONE
-from k8scourse.grading.lms.detection import FOLDERS, SYSTEMS, UnknownLayoutError
+from k8scourse.grading.lms.detection import FOLDERS, UnknownLayoutError
 from k8scourse.grading.lms.nbgrader import check_release
 from k8scourse.grading.reports.changes import UnreportedChanges, write_changes
 from k8scourse.grading.reports.console import (
@@ -99,49 +98,6 @@ FATAL_ERRORS = (
     *(UnknownLayoutError, UnreadableArchiveError, OutputConflictError, WorkerStartError, LockError),
 )
 """Errors that abort grading and are reported without a traceback."""
-
-
-def add_run_options(parser: argparse.ArgumentParser, *, has_modes: bool = True) -> None:
-    """Add the options that `run` reads. Without *has_modes*, every run writes its results."""
-    add = parser.add_argument
-    add(
-        "--jobs",
-        type=_parse_job_count,
-        default=os.cpu_count() or 1,
-        metavar="N",
-        help="number of worker processes (default: one per CPU)",
-    )
-    if has_modes:
-        add("--watch", action="store_true", help="monitor incoming submissions and show which learners are stuck")
-        add("--dry-run", action="store_true", help="show grade changes without updating the gradebook")
-    else:
-        parser.set_defaults(watch=False, dry_run=False)
-    add(
-        "--received",
-        action="append",
-        default=[],
-        metavar="[LEARNER=]TIME",
-        help="when the files without a time arrived, or a learner's corrected time; the gradebook remembers it",
-    )
-    add("--dask", metavar="ADDRESS", help="grade on the Dask cluster at this address, or `local`")
-    add("--author", metavar="NAME", help="author to record in the gradebook history (default: current user)")
-    add("--reason", default="graded", metavar="TEXT", help="reason to record in the gradebook history")
-    add = parser.add_argument_group("LMS integration").add_argument
-    add(
-        "--from",
-        dest="system",
-        choices=[*SYSTEMS, FOLDERS],
-        default="",
-        help="submission format (default: detect automatically)",
-    )
-    add("--exchange", type=Path, metavar="DIR", help="the course's folder in nbgrader's exchange, for feedback")
-
-
-def _parse_job_count(text: str) -> int:
-    number = int(text)
-    if not 1 <= number <= 256:
-        raise argparse.ArgumentTypeError("expected a number from 1 to 256")
-    return number
 
 
 @dataclass(frozen=True)

@@ -28,13 +28,6 @@ if TYPE_CHECKING:
 JobLoader = Callable[[str, bool], grade.GradingJob]
 
 
-def add_options(parser: argparse.ArgumentParser) -> None:
-    """Add the options that `run` reads."""
-    parser.add_argument("--port", type=int, default=0, metavar="N", help="port on 127.0.0.1 (default: any free one)")
-    parser.add_argument("--no-browser", action="store_true", help="only print the link")
-    grade.add_run_options(parser, has_modes=False)
-
-
 def run(args: argparse.Namespace, title: str, jobs: Mapping[str, grade.GradingJob], load: JobLoader) -> int:
     """Serve the review, and then write the entered points to the grade files.
 
