@@ -5,6 +5,7 @@ All errors are reported at once, in the format of scenario files: `FILE:LINE: ID
 
 from __future__ import annotations
 
+import os
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
@@ -65,23 +66,32 @@ def exercise_ids(root: FilePath | None = None) -> list[str]:
     """
     top = root or content_dir("exercises")
     ids: list[str] = []
-    for folder in sorted(top.glob("*/")):
+    for chapter in _names_in(top):
+        folder = top / chapter
         order = folder / "order.txt"
         listed = read_text(order).split() if order.is_file() else []
-        slugs = sorted(path.parent.name for path in folder.glob(f"*/{EXERCISE_FILE}"))
-        ids += [f"{folder.name}/{slug}" for slug in dict.fromkeys([*listed, *slugs]) if slug in slugs]
+        slugs = [slug for slug in _names_in(folder) if os.path.lexists(f"{folder}/{slug}/{EXERCISE_FILE}")]
+        ids += [f"{chapter}/{slug}" for slug in dict.fromkeys([*listed, *slugs]) if slug in slugs]
     return ids
 
 
 def task_ids(root: FilePath | None = None, chapter: str = "") -> list[str]:
     """Return the sorted IDs of the lessons' tasks under *root* (default: the bundled ones) in any or one chapter."""
-    folders = sorted((root or content_dir("exercises")).glob("*/"))
-    return [
-        f"{folder.name}/{path.stem}"
-        for folder in folders
-        if chapter in ("", folder.name)
-        for path in sorted(folder.glob(f"{LESSON_FOLDER}/*.yaml"))
-    ]
+    top = root or content_dir("exercises")
+    ids: list[str] = []
+    for name in _names_in(top):
+        if chapter in ("", name):
+            files = _names_in(top / name / LESSON_FOLDER)
+            ids += [f"{name}/{file.removesuffix('.yaml')}" for file in files if file.endswith(".yaml")]
+    return ids
+
+
+def _names_in(folder: FilePath) -> list[str]:
+    """Return the sorted names in a folder, or none if it cannot be listed."""
+    try:
+        return sorted(os.listdir(folder))  # noqa: PTH208 (A Path for each name takes longer than listing it.)
+    except OSError:
+        return []
 
 
 def milestone_ids(chapter: str) -> list[str]:
@@ -347,7 +357,7 @@ def _load_private_exam(path: FilePath, document: Document, identity: str, *, str
 
 def read_manifest(path: FilePath) -> list[dict[str, Any]]:
     """Return the objects in an author's manifest file. Raises InvalidScenarioFileError."""
-    documents = _read_documents(path)[1]
+    documents = _parse(path, _read_text(path))
     text = "is not a Kubernetes object; expected apiVersion, kind and metadata.name"
     errors = []
     for document in documents:
@@ -372,27 +382,36 @@ def _read_milestone(path: FilePath, folder: FilePath) -> dict[str, Any]:
 
 
 def _read(path: FilePath) -> tuple[str, Document]:
-    text, documents = _read_documents(path)
+    """Return the text of a file and its only mapping, which is shared and must not be modified."""
+    text = _read_text(path)
+    return text, _parse_mapping(path, text)
+
+
+@lru_cache(maxsize=32)  # Each milestone and each stage of the shop is made from the files of several milestones.
+def _parse_mapping(path: FilePath, text: str) -> Document:
+    documents = _parse(path, text)
     if len(documents) != 1 or not isinstance(documents[0].value, dict):
         raise _invalid(path, 1, "", "", "has the wrong structure; expected a single YAML mapping")
-    return text, documents[0]
+    return documents[0]
 
 
-def _read_documents(path: FilePath) -> tuple[str, list[Document]]:
+def _read_text(path: FilePath) -> str:
     try:
-        text = read_text(path)
+        return read_text(path)
     except EncodingError as error:
         raise _invalid(path, error.line, "", "", error.problem) from error
     except OSError as error:
         raise _invalid(path, 1, "", "", f"cannot be read: {error}; expected a YAML file") from error
+
+
+def _parse(path: FilePath, text: str) -> list[Document]:
     try:
-        documents = read_documents(text, str(path))
+        return read_documents(text, str(path))
     except ManifestError as error:
         if lookalike := lookalike_in_yaml(text):
             raise _invalid(path, lookalike[0], "", "", f"is not YAML: {lookalike[1]}") from error
         remedy = error.remedy or "expected a single YAML mapping"
         raise _invalid(path, error.line, "", "", f"is not YAML: {error.message}; {remedy}") from error
-    return text, documents
 
 
 def _invalid(file: FilePath | str, line: int, identity: str, key: str, text: str) -> InvalidScenarioFileError:
