@@ -11,8 +11,9 @@ from pathlib import Path
 from typing import Any
 
 from k8scourse.kube.machinery.fieldpath import get_path
-from k8scourse.tasks.model import Task
+from k8scourse.tasks.model import Task, withheld_goals
 from k8scourse.tasks.policy import POLICIES, current_type
+from k8scourse.tasks.solution import goal_id
 from k8scourse.tasks.variants import Variant
 from k8scourse.upgrades.assignments import upgraded_handout
 
@@ -50,10 +51,10 @@ def variant_id(seed: str) -> str:
 def serialize_handout(task: Task, variant: Variant, tolerated: Sequence[str] | None = None) -> str:
     """Return one line of JSON with everything that a learner may see of a variant."""
     definition = task.definition(variant)
-    instance = task.instance(variant)
+    withheld = withheld_goals(definition["goals"])
     goals = []
-    for goal, written in zip(instance.goals, definition["goals"], strict=True):
-        goals.append(_placeholder(written) if goal.id in instance.hidden_goals else written)
+    for number, goal in enumerate(definition["goals"], 1):
+        goals.append(_placeholder(goal) if goal_id(definition["goals"], number) in withheld else goal)
     public: dict[str, Any] = {"id": task.id, "version": task.version, "variant": variant_id(variant.seed)}
     public |= {key: definition[key] for key in _PUBLIC_KEYS if key in definition}
     public["rules"] = {**definition.get("rules", {}), "penalty": task.penalty}

@@ -188,6 +188,8 @@ class TaskInstance:
     """What people have noticed in an incident: who it is `from`, and their `text`."""
     test_pods: tuple[tuple[str, str], ...] = ()
     """The name and namespace of each Pod that only serves an exam's tests. The goals get it back as it was."""
+    hidden_goals: frozenset[str] = frozenset()
+    """The IDs of the goals whose results a handout cannot show."""
 
     @property
     def questions(self) -> tuple[Goal, ...]:
@@ -198,15 +200,6 @@ class TaskInstance:
     def follow_ups(self) -> tuple[Goal, ...]:
         """The questions that would give a fault away, and so appear only after the goals that they follow."""
         return self.questions if self.policy.is_from_pool else ()
-
-    @property
-    def hidden_goals(self) -> set[str]:
-        """The IDs of the goals whose results a handout cannot show: the hidden ones, and all that come after one."""
-        hidden: set[str] = set()
-        for goal in self.goals:
-            if goal.is_hidden or not hidden.isdisjoint(goal.after):
-                hidden.add(goal.id)
-        return hidden
 
     def names(self, name: str) -> bool:
         """Return whether the text or a goal has *name* in backticks."""
@@ -392,6 +385,15 @@ class Task:
         return _variant_digest(self, variant.seed)
 
 
+def withheld_goals(goals: Sequence[Mapping[str, Any]]) -> dict[str, int]:
+    """Return the points by ID of the hidden ones among the goals in a file, and of all that come after one."""
+    withheld: dict[str, int] = {}
+    for number, goal in enumerate(goals, 1):
+        if goal.get("hidden") or not withheld.keys().isdisjoint(goal_ids(goals, goal.get("after", ()))):
+            withheld[goal_id(goals, number)] = goal.get("points", 1)
+    return withheld
+
+
 def _with_own_hints(goal: Mapping[str, Any], variant: Variant) -> Mapping[str, Any]:
     """Return a goal whose hints are plain texts, without those for other faults."""
     hints = for_variant(goal.get("hints", ()), variant.values)
@@ -439,6 +441,7 @@ def _instance(task: Task, seed: str) -> TaskInstance:
         given=with_paths(raw.get("given", ()), ("given",)),
         do=tuple(_actions(raw)),
         goals=goals,
+        hidden_goals=frozenset(withheld_goals(raw["goals"])),
         files=raw.get("files", {}),
         image_tag=raw.get("image_tag", ""),
         reports=tuple({"from": str(report["from"]), "text": str(report["text"])} for report in raw.get("reports", ())),
