@@ -117,13 +117,15 @@ def pods_by_workload(cluster: BaseCluster) -> dict[Subject, list[Object]]:
     groups: dict[Subject, list[Object]] = {}
     for resource in RESOURCES.values():
         groups |= {subject_of(obj): [] for obj in cluster.view.informers.list(resource) if not _deployment_of(obj)}
-    by_controller: dict[str, list[Object]] = {}
-    for pod in cluster.view.informers.list("pods"):
-        controller = controller_of(pod)
-        if controller is None or controller["kind"] == "Node":
+    by_controller: dict[str | None, list[Object]] = {}
+    for pod, uid in cluster.view.informers.with_controller_uids("pods"):
+        # Only the first of the replicas is read, because reading thousands of Pods is slow.
+        if uid in by_controller:
+            by_controller[uid].append(pod)
+        elif (controller := controller_of(pod)) is None or controller["kind"] == "Node":
             groups.setdefault(owner_of(cluster, pod), []).append(pod)
         else:
-            by_controller.setdefault(controller["uid"], []).append(pod)
+            by_controller[uid] = [pod]
     for replicas in by_controller.values():
         groups.setdefault(owner_of(cluster, replicas[0]), []).extend(replicas)
     return groups

@@ -5,7 +5,7 @@ from __future__ import annotations
 import re
 from base64 import b64decode
 from collections.abc import Container, Hashable, Iterator, Mapping, Sequence
-from functools import cache, cached_property
+from functools import cache, cached_property, lru_cache
 from typing import TYPE_CHECKING, NamedTuple
 
 from k8scourse.analysis.pod_names import pod_key
@@ -59,10 +59,13 @@ def broken_dependencies(
         client = next(filter(is_in_service, reversed(pods)), None)
         if client is None:
             continue
-        earlier = next(filter(is_in_service, reversed(before.pods.get(subject, ()))), None)
+        old_pods = before.pods.get(subject, ())
+        earlier = client if old_pods is pods else next(filter(is_in_service, reversed(old_pods)), None)
         had = dict(_dependencies(before.cluster, before.cluster, earlier)) if earlier else {}
         is_same = has_same_settings and client is earlier
         has = had if is_same else dict(_dependencies(before.cluster, after.cluster, client))
+        if not (had or has):
+            continue
         causes = {}
         for address in has:
             why = _failure(after.cluster, client, *address)
@@ -119,15 +122,20 @@ def _settings(cluster: BaseCluster, pod: Object) -> Iterator[tuple[str, str, boo
     """Yield the place and the text of each setting, and whether its name says that it is an address."""
     for container in (*pod["spec"]["containers"], *(pod["spec"].get("initContainers") or ())):
         for variable in container.get("env") or ():
-            yield f"`{variable['name']}`", variable.get("value") or "", bool(_ADDRESS_NAME.search(variable["name"]))
+            yield f"`{variable['name']}`", variable.get("value") or "", _is_address_name(variable["name"])
         yield "its command", " ".join((*(container.get("command") or ()), *(container.get("args") or ()))), False
     for kind, names in (("ConfigMap", config_map_names(pod)), ("Secret", secret_names(pod))):
         for name in sorted(set(names) - {_SAME_EVERYWHERE}):
             source = cluster.view.informers.get(f"{kind.lower()}s", name, pod["metadata"]["namespace"]) or {}
             for key, value in (source.get("data") or {}).items():
                 text = b64decode(value).decode(errors="replace") if kind == "Secret" else value
-                is_address = " " not in text and bool(_ADDRESS_NAME.search(key))
+                is_address = " " not in text and _is_address_name(key)
                 yield f"`{key}` of the {kind} {name}", text, is_address
+
+
+@lru_cache(maxsize=1024)  # Many workloads have settings with the same names.
+def _is_address_name(name: str) -> bool:
+    return _ADDRESS_NAME.search(name) is not None
 
 
 class _Party(NamedTuple):
@@ -146,9 +154,9 @@ class PolicyComparison:
         self._networks = before.cluster.view.network, after.cluster.view.network
         outside = external_endpoint(OUTSIDE_ADDRESS)
         self._peers = [*self._workloads(before, after), _Party(INTERNET, (outside, outside))]
-        self._affected = [peer for peer in self._peers if self._is_affected(peer)]
+        self._policies = {peer.subject: tuple(self._policies_of(peer)) for peer in self._peers}
+        self._affected = {peer.subject: peer for peer in self._peers if self._is_affected(peer)}
         self._ports = cache(self._find_ports)
-        self._classes = cache(self._find_class)
         self._services = cache(self._find_services)
         self._reached: set[tuple[int, int | None]] = set()
         self._losers: dict[tuple[int, int | None], list[Subject]] = {}
@@ -166,15 +174,15 @@ class PolicyComparison:
         old, new = peer.ends
         if (old.labels, old.namespace_labels, old.ports) != (new.labels, new.namespace_labels, new.ports):
             return True
-        earlier, later = ([policy.source["spec"] for policy in policies] for policies in self._policies_of(peer))
-        return earlier != later
+        earlier, later = self._policies[peer.subject]
+        return [policy.source["spec"] for policy in earlier] != [policy.source["spec"] for policy in later]
 
     def _is_new_client(self, index: int) -> bool:
         """Return whether a peer's connections to unaffected ones can differ. New ingress rules alone cannot do that."""
-        old, new = self._peers[index].ends
-        has_egress_rules = any(
-            policy.rules.get(EGRESS) is not None for side in self._policies_of(self._peers[index]) for policy in side
-        )
+        peer = self._peers[index]
+        old, new = peer.ends
+        sides = self._policies[peer.subject]
+        has_egress_rules = any(policy.rules.get(EGRESS) is not None for side in sides for policy in side)
         return has_egress_rules or (old.labels, old.namespace_labels) != (new.labels, new.namespace_labels)
 
     def _policies_of(self, peer: _Party) -> Iterator[list[Policy]]:
@@ -186,18 +194,22 @@ class PolicyComparison:
 
     @cached_property
     def _selectors(self) -> list[Peer]:
-        policies = {id(one): one for peer in self._affected for side in self._policies_of(peer) for one in side}
+        policies = {id(one): one for subject in self._affected for side in self._policies[subject] for one in side}
         rules = [rule for policy in policies.values() for rules in policy.rules.values() for rule in rules or ()]
         return [selector for rule in rules for selector in rule.peers]
 
-    def _find_class(self, index: int) -> Hashable:
+    def _class_numbers(self) -> list[int]:
+        """Return the class of each peer as a number, which is faster to look up for every pair of them."""
+        numbers: dict[Hashable, int] = {}
+        return [numbers.setdefault(self._class_of(peer), len(numbers)) for peer in self._peers]
+
+    def _class_of(self, peer: _Party) -> Hashable:
         """Return a value that is equal for the peers that no policy of an affected workload tells apart."""
-        peer = self._peers[index]
         end = peer.ends[1]
-        if not end.namespace or end.host_network or self._is_affected(peer):
+        if not end.namespace or end.host_network or peer.subject in self._affected:
             return peer.subject
         matches = tuple(one.match(end.address) if isinstance(one, Block) else one.match(end) for one in self._selectors)
-        return matches, end.ports, tuple(id(policy) for side in self._policies_of(peer) for policy in side)
+        return matches, end.ports, tuple(id(policy) for side in self._policies[peer.subject] for policy in side)
 
     def _find_ports(self, index: int) -> list[tuple[int | None, str]]:
         if (pod := self._peers[index].pod) is None:
@@ -227,7 +239,6 @@ class PolicyComparison:
         A Service is judged by its first port that is not for monitoring, because a good policy often closes the rest.
         *reported* has the Services, each with a port, that are already known to fail.
         """
-        affected = {peer.subject for peer in self._affected}
         closed, doubtful = [], set()
         for index in dict.fromkeys(index for index, _ in self._losers):
             peer = self._peers[index]
@@ -236,7 +247,7 @@ class PolicyComparison:
                 for port in sorted(ports, key=lambda port: bool(_MONITORING.search(port.get("name", ""))))[:1]:
                     key = index, find_port(peer.pod or {}, port)
                     losers = self._losers.get(key, ())
-                    if losers and peer.subject in affected and key not in self._reached:
+                    if losers and peer.subject in self._affected and key not in self._reached:
                         cause = "The policies would let no running workload connect."
                     elif INTERNET in losers and _is_exposed(service):
                         cause = "The policies would not admit its clients outside the cluster."
@@ -264,16 +275,17 @@ class PolicyComparison:
 
     def changes(self) -> Iterator[ConnectionChange]:
         """Yield each connection that closes or opens."""
-        affected = {peer.subject for peer in self._affected}
+        affected = self._affected
         everyone = range(len(self._peers))
         chosen = [index for index in everyone if self._peers[index].subject in affected and self._is_new_client(index)]
+        classes = self._class_numbers() if affected else []
         results: dict[Hashable, tuple[bool, ...]] = {}
         for target in everyone if affected else ():
             server = self._peers[target]
             for source in everyone if server.subject in affected else chosen:
                 client = self._peers[source]
                 for port, protocol in self._ports(target) if source != target else ():
-                    key = self._classes(source), self._classes(target), port, protocol
+                    key = classes[source], classes[target], port, protocol
                     if key not in results:
                         results[key] = self._results(client.ends, server.ends, port, protocol)
                     was_open, is_open = results[key]
@@ -288,7 +300,7 @@ class PolicyComparison:
 
     def _dns_changes(self) -> Iterator[ConnectionChange]:
         for server, port in name_servers(self._cluster.view.informers, self._networks[1])[:1]:
-            for client in self._affected:
+            for client in self._affected.values():
                 was_open, is_open = self._results(client.ends, (server, server), port, "UDP")
                 if was_open != is_open:
                     yield ConnectionChange(client.subject, DNS, port, is_open)

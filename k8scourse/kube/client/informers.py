@@ -9,7 +9,7 @@ Source: staging/src/k8s.io/client-go/tools/cache
 
 from __future__ import annotations
 
-from collections.abc import Callable, Iterable
+from collections.abc import Callable, Iterable, Iterator
 from typing import Any
 
 from k8scourse.kube.component_helpers.pod_references import claim_names
@@ -87,6 +87,15 @@ class Informers:
     def controlled_by(self, resource: str, uid: str) -> list[Object]:
         """Return the objects of *resource* whose controller has this uid."""
         return list(self._by_controller.get((resource, uid), _EMPTY).values())
+
+    def with_controller_uids(self, resource: str) -> Iterator[tuple[Object, str | None]]:
+        """Return all objects of *resource* in creation order, each with the uid of its controller, if it has one."""
+        uids: dict[Key, str] = {}
+        for (indexed, uid), dependents in self._by_controller.items():
+            if indexed == resource:
+                uids.update(dict.fromkeys(dependents, uid))
+        objects = self._objects.get(resource, _EMPTY)
+        return zip(objects.values(), map(uids.get, objects), strict=True)
 
     def orphans(self, resource: str, namespace: str) -> list[Object]:
         """Return the Pods, ReplicaSets, or ControllerRevisions in *namespace* that have no controller."""

@@ -5,6 +5,7 @@ kubectl. Limits on depth, size and aliases protect against malicious input.
 """
 
 import re
+import sys
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass
@@ -295,7 +296,8 @@ class Composer:
             frame.merging, frame.key_place = False, None
         else:
             key_place = frame.key_place
-            key = frame.key if type(frame.key) is str else _key_text(frame.key, value, key_place)
+            # A large export repeats the same keys thousands of times. Shared ones save memory and speed up lookups.
+            key = sys.intern(frame.key) if type(frame.key) is str else _key_text(frame.key, value, key_place)
             frame.value[key] = value
             frame.place[2][key] = (key_place[0], key_place[1], place)
             frame.key_place = None
