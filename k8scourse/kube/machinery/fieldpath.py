@@ -172,5 +172,7 @@ def all_fields(value: Any, path: Path = ()) -> Iterator[tuple[Path, Any]]:
     """Yield the path and the value of everything inside *value*, each list or mapping before its content."""
     items = value.items() if isinstance(value, dict) else enumerate(value) if isinstance(value, list) else ()
     for key, item in items:
-        yield (*path, key), item
-        yield from all_fields(item, (*path, key))
+        inner = (*path, key)
+        yield inner, item
+        if isinstance(item, (dict, list)):  # Most values are scalars, and a generator for each one is slow.
+            yield from all_fields(item, inner)

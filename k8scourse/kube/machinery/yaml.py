@@ -12,6 +12,7 @@ import json
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
+from functools import cached_property
 from typing import TYPE_CHECKING, Any, NamedTuple
 
 from k8scourse.kube.machinery.fieldpath import get_path
@@ -39,12 +40,19 @@ class Position(NamedTuple):
     column: int
 
 
-class Positions(NamedTuple):
+@dataclass(frozen=True)
+class Positions:
     """The positions of a document's keys and values. Paths are tuples of field names and list indexes."""
 
-    place: PositionTree
+    tree_or_json: PositionTree | str
+    """A JSON text is parsed again only if a position is needed, because that is slower than reading its values."""
     first_line: int = 1
     """The line on which the document starts. Stored positions are relative to it."""
+
+    @cached_property
+    def place(self) -> PositionTree:
+        """The position of the root value, with those of its children."""
+        return _json_positions(self.tree_or_json) if isinstance(self.tree_or_json, str) else self.tree_or_json
 
     def key(self, path: _PathSegments) -> Position | None:
         """Return the position of the key (or list item) at *path*, or None if it is absent."""
@@ -217,7 +225,7 @@ def _json_documents(text: str, source: str) -> Iterator[Document]:
             return
         if value is not None:
             _check_length(text[start:end], line, source)
-            yield Document(value, source, _json_positions(text[start:end], line), line)
+            yield Document(value, source, Positions(text[start:end], line), line)
         position, count = end, count + 1
 
 
@@ -240,7 +248,7 @@ def _yaml_after_json(text: str, position: int, count: int, error: Exception, sou
     yield from documents
 
 
-def _json_positions(text: str, line: int) -> Positions:
+def _json_positions(text: str) -> PositionTree:
     from k8scourse.kube.machinery import yaml_composer
 
     try:
@@ -248,7 +256,7 @@ def _json_positions(text: str, line: int) -> Positions:
     except yaml_composer.ComposeError:
         # JSON that YAML cannot read (surrogate escapes) keeps the position of its start.
         composed = None
-    return Positions(composed[1] if composed else (0, 0, None), line)
+    return composed[1] if composed else (0, 0, None)
 
 
 def _skip_space(text: str, position: int) -> int:

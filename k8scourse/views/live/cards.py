@@ -25,7 +25,6 @@ _PLAIN_STATES = {"starting": "starting", "terminating": "stopping"}
 
 def pod_state(pod: Object) -> State:
     """Return how a Pod is drawn."""
-    status = pod_status(pod) or "Pending"
     if "deletionTimestamp" in pod["metadata"]:
         return "terminating"
     if not pod["spec"].get("nodeName"):
@@ -34,6 +33,7 @@ def pod_state(pod: Object) -> State:
         return "ready"
     if get_path(pod, "status.phase") == "Succeeded":
         return "done"
+    status = pod_status(pod) or "Pending"
     if status in _STARTING or (status.startswith("Init:") and "/" in status):
         return "starting"
     return "unready" if status in ("Running", "NotReady") else "failing"
