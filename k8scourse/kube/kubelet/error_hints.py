@@ -91,9 +91,9 @@ def _inaccessible_path(processes: Processes, target: Target, error: str) -> Iter
     named = re.search(r"(?<![\w/])/[\w./-]+|[\w./-]+(?='?: (Permission denied|Read-only))", error)
     if named is None or not state.serial:
         return
-    machine = processes.machine(pod, spec, runtime, state, state.started_at)
-    path = absolute(named[0], machine.directory)
-    message, cause = write_obstacles(pod, spec, processes.image(spec))(path)
+    image = processes.image(spec)
+    path = absolute(named[0], spec.get("workingDir") or image.workdir)
+    message, cause = write_obstacles(pod, spec, image)(path)
     volume, is_denied = volume_at(pod, spec, path), "Permission denied" in error
     if volume and (f'{path}": permission denied' in error or "code 126" in error):
         yield "mounted_not_executable" if is_api_backed(pod, spec, path) else "not_executable", {"path": path}
@@ -101,7 +101,12 @@ def _inaccessible_path(processes: Processes, target: Target, error: str) -> Iter
         yield "not_accessible", {"path": path}
     elif message and message in error:
         yield "not_writable", {"path": path, "cause": cause}
-    elif is_denied and (obstacle := machine.write_obstacle(path)):
+    elif is_denied:
+        # Building the container's files is slow, and every failed HTTP probe has a path in its error.
+        machine = processes.machine(pod, spec, runtime, state, state.started_at)
+        obstacle = machine.write_obstacle(path)
+        if not obstacle:
+            return
         place, node = obstacle
         facts = {"path": path, "user": machine.identity.user, "place": place, "volume": volume["name"]}
         facts |= {"owner": f"{node.owner.user}:{node.owner.group}", "mode": node.mode}
