@@ -4,7 +4,8 @@ from __future__ import annotations
 
 import gc
 import sys
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Iterator, Mapping
+from contextlib import contextmanager
 from importlib import import_module
 from types import ModuleType
 from typing import Any
@@ -12,11 +13,21 @@ from typing import Any
 
 def import_without_gc(name: str) -> ModuleType:
     """Import a module without garbage collections, which would take a tenth of the time and find almost nothing."""
-    if name in sys.modules or not gc.isenabled():
+    if name in sys.modules:
         return import_module(name)
+    with loading_without_gc():
+        return import_module(name)
+
+
+@contextmanager
+def loading_without_gc() -> Iterator[None]:
+    """Pause the garbage collector while long-lived objects are created, and do not scan them afterward."""
+    if not gc.isenabled():
+        yield
+        return
     gc.disable()
     try:
-        return import_module(name)
+        yield
     finally:
         if not gc.get_freeze_count():
             # This moves the new objects to the oldest generation without scanning them.

@@ -11,6 +11,7 @@ from importlib import resources
 from pathlib import Path
 from typing import Any
 
+from k8scourse._lazy import loading_without_gc
 from k8scourse.content.current_outline import course_outline, readable_outline
 from k8scourse.content.folders import COURSE_FILE, using_course
 from k8scourse.content.loader import (
@@ -40,7 +41,6 @@ from k8scourse.grading.classroom.written import Criterion, WrittenQuestion
 from k8scourse.host.characters import is_safe_line
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError, suggest
 from k8scourse.scenario.model import Path as KeyPath
-from k8scourse.simulation.engine import gc_paused
 from k8scourse.tasks.exams.model import Exam
 from k8scourse.tasks.incidents.incident import assigned_ids, assigned_ids_for_topics, listed_topics
 from k8scourse.tasks.incidents.pool import topics
@@ -170,7 +170,7 @@ def _gradebook(file: ConfigFile) -> str:
     return url
 
 
-@gc_paused()
+@loading_without_gc()
 def load_course(folder: Path, assigning: str = "") -> Course:
     """Read and validate a course.
 
