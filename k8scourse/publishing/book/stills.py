@@ -15,6 +15,7 @@ from tempfile import TemporaryDirectory
 from typing import Any, NamedTuple
 
 from k8scourse.authoring.notebook_runner import temporary_shell
+from k8scourse.cluster.base import BaseCluster
 from k8scourse.content.folders import content_file
 from k8scourse.content.outline import Page
 from k8scourse.course.attempts.attempt import Attempt
@@ -22,7 +23,7 @@ from k8scourse.messages.picture import PresentFrame, StoryStep
 from k8scourse.publishing.book.listings import parse
 from k8scourse.widgets.base import update_all
 from k8scourse.widgets.live_picture import LivePicture
-from k8scourse.widgets.panels import PANELS, LivePanel, find_panels
+from k8scourse.widgets.panels import PANELS, LivePanel, find_panels, panel_names
 
 Cell = Mapping[str, Any]
 
@@ -188,7 +189,9 @@ class _Lesson:
         source = _source(cell)
         if source.startswith("%task"):
             if "cluster" not in self._shell.user_ns:
-                self._show(PANELS["Cluster"](Attempt.open(source.split()[1], self._folder).cluster))
+                attempt = Attempt.open(source.split()[1], self._folder)
+                hides_causes = attempt.task.policy.pictures_hide_causes
+                self._show(attempt.cluster, panel_names(attempt.session), hides_causes=hides_causes)
             return True
         ignored = StringIO()
         known = self.view.story[-1]["number"] if self.view and self.view.story else 0
@@ -198,15 +201,16 @@ class _Lesson:
         cluster = magics.find_cluster()
         if cluster is not None and (self.view is None or self.view.cluster is not cluster):
             # The view must follow the cluster from the start, to count the visitors' requests.
-            panels = find_panels(magics.panels or ["Cluster"], hides_causes=magics.hides_causes)
-            live = [panel for panel in panels.values() if isinstance(panel, LivePanel)]
-            self._show(next(iter(live), PANELS["Cluster"])(cluster))
+            self._show(cluster, magics.panels, hides_causes=magics.hides_causes)
         elif self.view:
             update_all()  # A kernel does this after each cell.
             self.steps += [step for step in self.view.story if step["number"] > known]
         return has_run or "raises-exception" in cell.get("metadata", {}).get("tags", ())
 
-    def _show(self, view: Any) -> None:
+    def _show(self, cluster: BaseCluster, names: Iterable[str] | None, *, hides_causes: bool = False) -> None:
+        """Begin to follow a cluster with the first live view among the named pictures."""
+        panels = find_panels(names or ["Cluster"], hides_causes=hides_causes).values()
+        view: Any = next((panel for panel in panels if isinstance(panel, LivePanel)), PANELS["Cluster"])(cluster)
         if self.view:
             self.view.close()
         self.view = view

@@ -119,3 +119,10 @@ def test_a_look_into_a_container_does_not_replace_the_steps_that_explain_what_it
     steps = stills_of(cells("%lesson demo {panels: [Pod]}", commands))[2].steps
     assert "Deployment" in steps[0]["action"]
     assert "printenv" in steps[-1]["action"]
+
+
+def test_the_still_of_a_task_has_the_words_of_its_own_picture() -> None:
+    (still,) = stills_of(cells("%task concepts/break-the-shop", MARKED)).values()
+    text = parse(still.html).get_text(" ")
+    assert "Service" in text
+    assert "endpoints" not in text
