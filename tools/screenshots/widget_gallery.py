@@ -55,7 +55,8 @@ def main() -> None:
                 for width in (1440, stored_width) if review else (stored_width,):
                     page.set_viewport_size({"width": width, "height": 1600})
                     output = page.locator(".jp-OutputArea-output", has=rendered(page))
-                    image = output.screenshot(path=review and review / f"{theme}-{width}-{name}.png")
+                    copy = review and review / f"{theme}-{width}-{name}.png"
+                    image = output.screenshot(path=copy, animations="disabled")
                     if (theme, width) == ("Light", stored_width):
                         store_image(ROOT / "docs" / "images" / "widgets" / f"{name}.png", image)
 
