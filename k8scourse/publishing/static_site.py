@@ -190,7 +190,7 @@ def packages(lite: Path, material: Material | None) -> list[Wheel]:
     package = wheel_from_files("k8scourse", __version__, course())
     package.files[f"k8scourse/{BUILD_FILE}"] = build_id().encode()
     for name, content in package.files.items():
-        if name.endswith(".css") and name.startswith(("k8scourse/views/", "k8scourse/grading/")):
+        if name.endswith(".css") and name.startswith("k8scourse/views/"):
             package.files[name] = minify(content.decode()).encode()
     if material:
         for name in sorted(material.files.keys() - material.attachments):
@@ -219,7 +219,9 @@ def add_python(folder: Path, lite: Path, library: Wheel, wheels: Sequence[Wheel]
 def course() -> dict[str, Path]:
     """Return the package and course files, keyed by installed path."""
     # Only notebooks show the figures, and the site serves each one when it is needed.
-    unused = (f"k8scourse/{DATA_FOLDER}/notebooks/figures/", "k8scourse/publishing/")
+    unused = (f"k8scourse/{DATA_FOLDER}/notebooks/figures/",)
+    # Only the commands need these, and a web page cannot start a program.
+    unused += tuple(f"k8scourse/{name}" for name in ("__main__.py", "cli/", "grading/", "publishing/"))
     # The site serves these bundles and the JupyterLab extension as files, so Python never reads them.
     unused += tuple(f"k8scourse/widgets/static/{name}" for name in ("book", "experiments.", "slides.", "jupyter/"))
     return {name: path for name, path in package_files(CONTENT).items() if not name.startswith(unused)}
