@@ -14,8 +14,8 @@ from io import StringIO
 from tempfile import TemporaryDirectory
 from typing import Any, NamedTuple
 
+from k8scourse.api import Cluster
 from k8scourse.authoring.notebook_runner import temporary_shell
-from k8scourse.cluster.base import BaseCluster
 from k8scourse.content.folders import content_file
 from k8scourse.content.outline import Page
 from k8scourse.course.attempts.attempt import Attempt
@@ -207,7 +207,7 @@ class _Lesson:
             self.steps += [step for step in self.view.story if step["number"] > known]
         return has_run or "raises-exception" in cell.get("metadata", {}).get("tags", ())
 
-    def _show(self, cluster: BaseCluster, names: Iterable[str] | None, *, hides_causes: bool = False) -> None:
+    def _show(self, cluster: Cluster, names: Iterable[str] | None, *, hides_causes: bool = False) -> None:
         """Begin to follow a cluster with the first live view among the named pictures."""
         panels = find_panels(names or ["Cluster"], hides_causes=hides_causes).values()
         view: Any = next((panel for panel in panels if isinstance(panel, LivePanel)), PANELS["Cluster"])(cluster)
