@@ -7,6 +7,7 @@ from IPython.core.interactiveshell import InteractiveShell
 
 from k8scourse.cli.main import main
 from k8scourse.content.folders import using_course
+from k8scourse.course.assignments.received import assigned_exercise
 from k8scourse.course.magics.task_magics import CourseMagics
 from k8scourse.course.working_folder.course_source import course_around
 from k8scourse.publishing import preview
@@ -46,3 +47,17 @@ def test_a_lesson_opens_the_latest_version_of_an_exercise_as_a_learner_gets_it(c
     assert main(["course", "preview"]) == 0
     assert "is slow" in attempts[1].instance.text
     assert [goal.verdict for goal in attempts[1].check().goals] == ["passed", "hidden"]
+
+
+def test_a_goal_after_a_hidden_one_counts_among_the_hidden_points(course: Path, monkeypatch) -> None:
+    items = []
+
+    def open_lab(work: Path, *_: object) -> int:
+        items.append(assigned_exercise(work, EXERCISE))
+        return 0
+
+    monkeypatch.setattr(preview, "open_lab", open_lab)
+    later = "  - {goal: Pods are left., points: 1, after: [replaced], expect: [count: {kind: Job, equals: 0}]}\n"
+    edit(course / "exercises" / EXERCISE / "exercise.yaml", "\nsolution:", f"\n{later}solution:")
+    assert main(["course", "preview"]) == 0
+    assert items[0].hidden_points == 5
