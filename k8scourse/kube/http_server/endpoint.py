@@ -117,7 +117,7 @@ class Endpoint:
 def _for_real_client(request: Request, response: Response) -> Response:
     """Say in the terms of the Kubernetes API what is unknown or assumed, because a real client reads nothing else."""
     # A client would take the list for complete. A single object stays readable, or `kubectl apply` could not work.
-    if response.unknown is not None and response.ok and request.info.verb == "list":
+    if response.unknown is not None and response.ok and request.info.verb in ("list", "watch"):
         return declined(response.unknown)
     response.warnings = (*response.warnings, *response.notes)
     return response

@@ -13,8 +13,9 @@ def cluster():
     return load(exported(kinds="nodes,deployments,replicasets,pods"))
 
 
-def test_a_list_of_a_kind_that_was_not_exported_is_an_error(client: PlainClient):
-    response = client.ask("GET", POLICIES)
+@pytest.mark.parametrize("query", ["", "?watch=true&timeoutSeconds=1"])
+def test_a_list_or_watch_of_a_kind_that_was_not_exported_is_an_error(client: PlainClient, query: str):
+    response = client.ask("GET", POLICIES + query)
     assert response.code == 501
     assert "does not show which NetworkPolicies exist" in response.json["message"]
     assert client.ask("GET", "/api/v1/namespaces/shop/pods").json["items"]
