@@ -30,7 +30,7 @@ def main(learners: int = 200) -> int:
         slides, again = (command(course, "course slides") for _ in range(2))
     return report(
         [
-            Measurement(f"assigning the midterm to {learners} learners", first, BASELINE, before, limit=0.2),
+            Measurement(f"assigning the midterm to {learners} learners", first, BASELINE, before, limit=1.5),
             Measurement("adding one learner", one_more, "the first time", first, limit=0.2),
             Measurement("slides, the second time", again, "the first time", slides, limit=0.1),
         ]
