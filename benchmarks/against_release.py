@@ -3,8 +3,6 @@
 Run: python -m benchmarks.against_release [first_command] [undo] [questions]
 """
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

@@ -1,7 +1,5 @@
 """A class for the benchmarks: its course, and answers from the solution files, varied per learner."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from pathlib import Path

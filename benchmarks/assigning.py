@@ -1,7 +1,5 @@
 """A teacher waits only for what is new: python -m benchmarks.assigning [LEARNERS], by default for 200 learners."""
 
-from __future__ import annotations
-
 import sys
 import tempfile
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Provides the reference for a benchmark: the previous release, or the commit or tag that BASELINE names."""
 
-from __future__ import annotations
-
 import compileall
 import os
 import shutil

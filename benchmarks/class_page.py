@@ -6,8 +6,6 @@ Each learner has a variant of their own. They check three wrong answers, and sta
 the exercises, they then solve the task. In the others, they hand in the last wrong answer.
 """
 
-from __future__ import annotations
-
 import resource
 import sys
 import tempfile

@@ -3,8 +3,6 @@
 K8SCOURSE_SITE and K8SCOURSE_BASELINE mean what they do in benchmarks.opening.
 """
 
-from __future__ import annotations
-
 import gzip
 import subprocess
 import sys

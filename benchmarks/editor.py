@@ -4,8 +4,6 @@ The baseline is an empty round trip between page and kernel through the same ser
 it compares the kernel's work for a keystroke with that of the previous release.
 """
 
-from __future__ import annotations
-
 import sys
 import tempfile
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """Time and memory for loading the export of a large cluster. Run: make bench (or python -m benchmarks.export)."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 import tempfile

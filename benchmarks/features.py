@@ -1,7 +1,5 @@
 """The features that `benchmarks.waits` times. A group prepares its inputs, and yields each feature for timing."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterator
 from functools import partial

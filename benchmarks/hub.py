@@ -3,8 +3,6 @@
 The argument `memory` or `links` selects one part. Memory is the resident size of a server and its kernels together.
 """
 
-from __future__ import annotations
-
 import sys
 import tempfile
 import time

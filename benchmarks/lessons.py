@@ -4,8 +4,6 @@ The parts `lab` and `site` compare its first output with that of a notebook with
 slowest lessons. An argument selects one part. K8SCOURSE_SITE names a site that is already built.
 """
 
-from __future__ import annotations
-
 import os
 import sys
 import tempfile

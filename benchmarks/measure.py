@@ -1,7 +1,5 @@
 """Benchmark timing and reporting against limits and references from the same run."""
 
-from __future__ import annotations
-
 import os
 import resource
 import subprocess

@@ -9,8 +9,6 @@ in an environment of its own: the kernel is this Python.
     NBGRADER=nbgrader/bin/nbgrader python -m benchmarks.nbgrader [LEARNERS]
 """
 
-from __future__ import annotations
-
 import json
 import os
 import shutil

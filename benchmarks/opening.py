@@ -4,8 +4,6 @@ The argument `lab` or `site` selects one part. K8SCOURSE_SITE names a site that 
 K8SCOURSE_BASELINE a checkout of the baseline in which an earlier run has installed the course.
 """
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """The live picture's frame rate: python -m benchmarks.picture"""
 
-from __future__ import annotations
-
 import sys
 import tempfile
 from pathlib import Path

@@ -4,8 +4,6 @@ The same commands are typed in turn on a temporary server and on an ordinary one
 between them vary, so that some commands meet a backup that is being made, and the mean includes those.
 """
 
-from __future__ import annotations
-
 import random
 import shutil
 import sys

@@ -3,8 +3,6 @@
 `failing` checks every wrong answer of every task. Set `TASKS=40` to take an even sample of 40 tasks.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import sys

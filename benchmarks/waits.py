@@ -4,8 +4,6 @@ Each feature runs through the interface that users call, on a small input and on
 shapes of the inputs are drawn from the seed.
 """
 
-from __future__ import annotations
-
 import argparse
 import gc
 import random

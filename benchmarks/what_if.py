@@ -3,8 +3,6 @@
 `benchmarks.editor cpu` compares the preview of a lesson with that of the previous release.
 """
 
-from __future__ import annotations
-
 import sys
 import tempfile
 from functools import partial

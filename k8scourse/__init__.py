@@ -4,8 +4,6 @@ The names in `__all__` are the public API. They are imported on first use, so `i
 `ManifestEditor` can be imported from here too. It is not in `__all__`, because it needs the `notebook` extra.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from k8scourse._lazy import import_without_gc, lazy_exports

@@ -1,7 +1,5 @@
 """Imports the public names of a package on first use (PEP 562)."""
 
-from __future__ import annotations
-
 import gc
 import sys
 from collections.abc import Callable, Iterator, Mapping

@@ -5,8 +5,6 @@ plugin submits the answer and the solution in its place. `k8scourse task test` u
 nbval, so it imports the course only for a file that belongs to it.
 """
 
-from __future__ import annotations
-
 import re
 from collections import defaultdict
 from collections.abc import Generator

@@ -1,7 +1,5 @@
 """Lets notebooks display analysis results without `analysis` depending on `views`."""
 
-from __future__ import annotations
-
 from functools import singledispatch
 
 

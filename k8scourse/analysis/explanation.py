@@ -1,7 +1,5 @@
 """The result of `cluster.explain`: the sequence of decisions that led to an object's state."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass, replace
 from enum import Enum, auto

@@ -1,7 +1,5 @@
 """The names under which views show a pod and its workload."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

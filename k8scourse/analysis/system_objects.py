@@ -1,7 +1,5 @@
 """Tells the objects of Kubernetes and its addons from those of an application."""
 
-from __future__ import annotations
-
 from k8scourse.kube.machinery.objects import Object
 
 ADDON_NAMESPACES = ("keda", "ingress-nginx", "gateway-system", "velero")

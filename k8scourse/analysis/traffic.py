@@ -1,7 +1,5 @@
 """How a series of requests is divided among the workloads behind a Gateway, an Ingress or a Service."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, NamedTuple
 from urllib.parse import urlsplit

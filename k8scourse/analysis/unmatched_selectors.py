@@ -1,7 +1,5 @@
 """Finds the selectors of a manifest that match nothing. The API server accepts them without a word."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING
 

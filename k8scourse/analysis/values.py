@@ -1,7 +1,5 @@
 """Quotes a value from a manifest in a sentence."""
 
-from __future__ import annotations
-
 import re
 
 _MAX_LENGTH = 120

@@ -1,7 +1,5 @@
 """Groups Pods into workloads, and counts those that can serve. `status` shows this, and `what_if` compares it."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, Literal, NamedTuple
 

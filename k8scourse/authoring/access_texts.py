@@ -1,7 +1,5 @@
 """Puts the connections and permissions that a solution allows into the words of a goal."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Finds out whether an answer breaks something that works with the solution, whatever the goals say."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 
 from k8scourse.api import Cluster

@@ -1,7 +1,5 @@
 """Solves a task after the things that people try first. None of them may cost points."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable, Iterator, Mapping
@@ -159,7 +157,7 @@ def _try_and_correct(wrong: Mapping[str, str], walk: Rehearsal) -> None:
     except AnswerParseError:
         return
     walk.run("cd")
-    for edit in reversed(walk.session.checkpoints()[-1].evidence.edits):
+    for edit in reversed(walk.session.checkpoints()[-1].footprint.edits):
         last = edit.writes[-1]
         obj = last.old or last.new
         if obj is None or last.step < 0 or (controller_of(obj) and is_gone(edit.current)):

@@ -1,7 +1,5 @@
 """Drafts an exercise from starting manifests and a solution."""
 
-from __future__ import annotations
-
 import os
 import posixpath
 import re
@@ -275,7 +273,7 @@ def _add_images(raw: dict[str, Any], solution: str) -> list[str]:
 
 
 def _propose(raw: dict[str, Any], solution: str, session: TaskSession) -> Proposals:
-    edits = session.checkpoints()[-1].evidence.edits
+    edits = session.checkpoints()[-1].footprint.edits
     before = TaskSession(session.task, session.variant).cluster
     edited = {}
     for edit in edits:

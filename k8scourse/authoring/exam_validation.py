@@ -1,7 +1,5 @@
 """Verifies the application of a private exam, and each of its faults."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Validates an experiment: every setting of its controls, its wrong answers, and the mutants of a winning file."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from fnmatch import fnmatchcase
 from pathlib import Path

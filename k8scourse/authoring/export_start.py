@@ -1,7 +1,5 @@
 """Takes the start of an exercise from the export of a real cluster: one namespace, and what its Pods need."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Finds the faults that the operators can put into a private exam, and keeps those that make a fair problem."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple

@@ -1,7 +1,5 @@
 """Reads what Check says about a task's wrong answers, and does what it advises."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from contextlib import suppress
 from typing import NamedTuple

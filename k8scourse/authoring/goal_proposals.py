@@ -1,7 +1,5 @@
 """Proposes goals from what the objects of a cluster do before and after a solution."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any, NamedTuple

@@ -1,7 +1,5 @@
 """Mutants that do everything the solution does, and something harmful in addition. Each must lose points."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Sequence
 

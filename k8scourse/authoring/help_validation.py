@@ -1,7 +1,5 @@
 """Validates what helps a learner: that a walkthrough is true, and that each fault needs its own diagnosis."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import count, pairwise
 

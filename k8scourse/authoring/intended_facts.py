@@ -1,7 +1,5 @@
 """Tells the effects that a solution intends from its defaults, and from the choices that are the learner's."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable, Iterator, Sequence

@@ -5,8 +5,6 @@ the solution wherever the wrong answer does. It may have other mistakes too. A w
 own in the final state is repeated only by the same actions. This needs no search for a fix.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
 from typing import NamedTuple

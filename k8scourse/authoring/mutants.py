@@ -4,8 +4,6 @@ Each mutant has one change: a manifest field is removed or altered, a command li
 reordered, or a different option is chosen.
 """
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections import Counter

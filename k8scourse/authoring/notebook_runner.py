@@ -3,8 +3,6 @@
 This executes arbitrary code, so use it only on trusted notebooks. Learners' notebooks are read as data.
 """
 
-from __future__ import annotations
-
 import atexit
 import os
 import tempfile

@@ -1,7 +1,5 @@
 """Finds what a solution achieves, for the first goal of a draft: a request gets its page, or a Job completes."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from itertools import combinations

@@ -1,7 +1,5 @@
 """Declares the images of a solution that the simulator does not know."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from k8scourse.api import Cluster

@@ -1,7 +1,5 @@
 """Equivalent rewrites of a solution. Each must earn full points, because only its notation differs."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable, Iterator, Mapping

@@ -1,7 +1,5 @@
 """Notebooks that fail under nbval unless an answer earns full points, and an empty one does not."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from pathlib import Path

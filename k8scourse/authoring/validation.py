@@ -1,7 +1,5 @@
 """Validates an exercise: correct answers must earn full points, and wrong answers and mutants must not."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence

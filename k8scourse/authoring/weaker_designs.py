@@ -4,8 +4,6 @@ A weaker design must lose points, and an equivalent one must not. Unlike a mutan
 might really write. They apply to manifests, also those that a script saves, and to commands.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """The sandboxed scenario backend in which learners' answers run."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace

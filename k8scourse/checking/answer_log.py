@@ -1,7 +1,5 @@
 """Turns any answer into a log of actions: what a learner would do at the workbench to the same effect."""
 
-from __future__ import annotations
-
 import json
 import re
 import shlex

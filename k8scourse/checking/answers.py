@@ -1,7 +1,5 @@
 """Parses a learner's answer (a manifest, a script, or choices) as data without executing it."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from posixpath import basename

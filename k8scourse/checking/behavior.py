@@ -1,7 +1,5 @@
 """Tests of what a workload or a schedule really does, which goals and rules share."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from datetime import datetime

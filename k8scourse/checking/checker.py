@@ -6,8 +6,6 @@ The result is a function of the task, the variant and the log. Nothing here read
 counted in simulation steps.
 """
 
-from __future__ import annotations
-
 import warnings
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
@@ -40,8 +38,8 @@ from k8scourse.checking.result import (
     ResultCache,
     TaskResult,
 )
-from k8scourse.checking.rules.evidence import Violation
 from k8scourse.checking.rules.exemptions import outcome_violations, without_excused
+from k8scourse.checking.rules.footprint import Violation
 from k8scourse.checking.rules.weighing import weighed
 from k8scourse.checking.task_session import Checkpoint, TaskSession
 from k8scourse.checking.unforeseen import violation_notes, with_cases
@@ -206,12 +204,12 @@ def _evaluate(session: TaskSession, effort: Effort, earlier: EarlierChecks) -> S
         if work not in known:
             passed = earlier.passed_by(work.checkpoint.files) if session.task.project else None
             runner, evaluation = yield from _best_goals(session.task, work, effort, passed)
-            evaluation = with_cases(evaluation, work.checkpoint.evidence.edits, session.variant)
+            evaluation = with_cases(evaluation, work.checkpoint.footprint.edits, session.variant)
             violations = _violations(session.variant, runner, evaluation.if_accepted)
             if session.task.policy.is_from_pool:
                 # An incident does not say what to change, so no change is one that it has not asked for.
                 violations = [violation for violation in violations if not violation.is_harmless]
-            notes = violation_notes(violations, work.checkpoint.evidence.edits, session.variant)
+            notes = violation_notes(violations, work.checkpoint.footprint.edits, session.variant)
             known[work] = CheckedWork(runner, replace(evaluation, notes=(*evaluation.notes, *notes)))
         checked.append(known[work])
         if known[work].evaluation.is_solved_without(session.instance.follow_ups):
@@ -305,7 +303,7 @@ def _best_goals(
 
 def _test_objects(checkpoint: Checkpoint) -> Iterator[list[Object]]:
     """Yield guesses at the objects that the learner created only to try something, the most likely one first."""
-    unnamed = [obj for obj in checkpoint.evidence.unnamed if obj not in checkpoint.extras]
+    unnamed = [obj for obj in checkpoint.footprint.unnamed if obj not in checkpoint.extras]
     pods = [obj for obj in unnamed if obj["kind"] == "Pod"]
     yield [*checkpoint.extras, *pods]
     if pods:
@@ -321,7 +319,7 @@ def _check_goals(runner: GoalRunner) -> Steps[Evaluation]:
         if not runner.task.has_only_questions:
             # This also reports a Dockerfile that does not build if all goals are hidden.
             runner.forks.unsimulated += _unsimulated_static_pods(
-                runner.work.checkpoint.evidence.before, runner.final_state.cluster
+                runner.work.checkpoint.footprint.before, runner.final_state.cluster
             )
         for goal in runner.instance.goals:
             is_skipped = runner.effort.stops_at_failure and any(result.verdict != "passed" for result in results)
@@ -376,11 +374,11 @@ def _violations(variant: Variant, runner: GoalRunner, evaluation: Evaluation) ->
     is_finished = is_solved or (runner.task.policy.has_independent_goals and evaluation.earned > 0)
     if is_penalized or not is_finished or runner.task.has_only_questions:
         return reported
-    evidence = replace(checkpoint.evidence, after=runner.final_state.cluster)
-    violations = outcome_violations(evidence, checkpoint.rules, is_solved=is_solved)
+    footprint = replace(checkpoint.footprint, after=runner.final_state.cluster)
+    violations = outcome_violations(footprint, checkpoint.rules, is_solved=is_solved)
     violations = list(filterfalse(runner.is_judged_by_goals, violations))
-    for found in without_excused(violations, evidence, _reference_keys(runner.task, variant)):
-        violation = weighed(found, evidence, checkpoint.rules)
+    for found in without_excused(violations, footprint, _reference_keys(runner.task, variant)):
+        violation = weighed(found, footprint, checkpoint.rules)
         # One remark or one doubt about an object is enough.
         known = [other for other in reported if violation.subject and violation.subject == other.subject]
         is_doubted = any(other.is_unforeseen for other in known)
@@ -417,7 +415,7 @@ def excused_by(task: Task, variant: Variant, answer: Any) -> Mapping[str, str]:
 def _violation_texts(solution: Submitted) -> Mapping[str, str]:
     work = works_of(Replay(solution.task, solution.variant, solution.entries, Effort()).session)[-1]
     runner = GoalRunner(solution.task, work, Effort(), work.checkpoint.extras)
-    evidence = replace(work.checkpoint.evidence, after=runner.final_state.cluster)
+    footprint = replace(work.checkpoint.footprint, after=runner.final_state.cluster)
     rules = work.checkpoint.rules
-    violations = [weighed(found, evidence, rules) for found in outcome_violations(evidence, rules, is_solved=True)]
+    violations = [weighed(found, footprint, rules) for found in outcome_violations(footprint, rules, is_solved=True)]
     return {violation.key: "" if violation.is_harmless else violation.text for violation in violations}

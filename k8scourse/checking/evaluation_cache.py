@@ -1,7 +1,5 @@
 """Stores evaluations for other workers and later runs. Entries are JSON, never pickles."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """Puts a failed expectation into words: what was expected, and what was found."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """Verifies that planted faults make a fair problem: each breaks its goal, can be found, and can be repaired."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 
 from k8scourse.checking.checker import check_answer

@@ -1,7 +1,5 @@
 """Renders a task result as deterministic text and accessible HTML."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from textwrap import indent
 

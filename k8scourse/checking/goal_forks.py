@@ -1,7 +1,5 @@
 """Prepares the forks of a learner's cluster on which goals are tested, and runs actions on them."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field
@@ -63,7 +61,7 @@ class GoalForks:
     @property
     def instance(self) -> TaskInstance:
         """The task with the learner's values."""
-        return self.work.checkpoint.evidence.instance
+        return self.work.checkpoint.footprint.instance
 
     # The state from which the goals start
 
@@ -90,7 +88,7 @@ class GoalForks:
         is_new = self.task.is_checked_on_new_cluster
         backend = (starting_state(self.task, self.instance) if is_new else checkpoint.backend).fork()
         backend.cluster.limit_steps(self.effort.max_steps * self.task.max_steps_factor)
-        backend.learners_keys = frozenset(edit.key for edit in checkpoint.evidence.edits if edit.is_created)
+        backend.learners_keys = frozenset(edit.key for edit in checkpoint.footprint.edits if edit.is_created)
         if self.task.policy.is_from_pool:
             # No goal of an incident counts requests, and tracing them would take most of the time.
             backend.stop_counting_visitors()
@@ -140,7 +138,7 @@ class GoalForks:
             if part in finished.part_groups[-1].parts:
                 checkpoint = finished
         objects = []
-        for edit in checkpoint.evidence.edits:
+        for edit in checkpoint.footprint.edits:
             # On a new cluster, even a Job counts whose TTL has expired in the learner's.
             obj = edit.written if self.task.is_checked_on_new_cluster else edit.remaining
             if obj is not None and obj not in self.ignored and (not part.kinds or obj["kind"] in part.kinds):

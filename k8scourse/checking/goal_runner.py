@@ -1,7 +1,5 @@
 """Decides whether a learner's work meets single goals."""
 
-from __future__ import annotations
-
 from collections.abc import Generator, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property
@@ -17,7 +15,7 @@ from k8scourse.checking.passed_tests import PassedTests
 from k8scourse.checking.phases import first_load
 from k8scourse.checking.repairs import is_about_settings
 from k8scourse.checking.result import AnswerProblem, GoalResult
-from k8scourse.checking.rules.evidence import Violation
+from k8scourse.checking.rules.footprint import Violation
 from k8scourse.checking.starting_state import (
     is_answer,
     option_failures,
@@ -81,7 +79,7 @@ class GoalRunner:
     @property
     def instance(self) -> TaskInstance:
         """The task with the learner's values."""
-        return self.work.checkpoint.evidence.instance
+        return self.work.checkpoint.footprint.instance
 
     @cached_property
     def forks(self) -> GoalForks:

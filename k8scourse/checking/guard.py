@@ -1,7 +1,5 @@
 """Stands between a task's terminal and its cluster: it denies forbidden requests, and records the others."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import partial
 from http import HTTPStatus
@@ -9,7 +7,7 @@ from typing import TYPE_CHECKING
 
 from k8scourse.analysis.manifests.errors import is_about_immutable_field
 from k8scourse.checking.answer_cluster import AnswerBackend, request_key
-from k8scourse.checking.rules.evidence import Violation
+from k8scourse.checking.rules.footprint import Violation
 from k8scourse.checking.rules.writes import WriteTracker
 from k8scourse.cluster.power import POWER_OFF
 from k8scourse.kube.apiserver.request import Request, Response

@@ -1,7 +1,5 @@
 """Turns an evaluation into a result that points to the lines of the learner's own text. It changes no score."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
@@ -13,8 +11,8 @@ from k8scourse.api import Cluster
 from k8scourse.checking.answer_log import ParsedAnswer, TypedCommand, TypedManifest
 from k8scourse.checking.objects import is_object, object_id
 from k8scourse.checking.result import AnswerProblem, Diagnosis, Evaluation, GoalResult, ProblemKind, TaskResult
-from k8scourse.checking.rules.evidence import Violation
 from k8scourse.checking.rules.exemptions import allow_entry
+from k8scourse.checking.rules.footprint import Violation
 from k8scourse.checking.starting_state import starting_state
 from k8scourse.cluster.manifests import items_of
 from k8scourse.kube.kubectl.output import Output

@@ -1,7 +1,5 @@
 """Shows what a learner has changed as a diff, without their detours."""
 
-from __future__ import annotations
-
 import difflib
 from collections.abc import Iterable
 

@@ -1,7 +1,5 @@
 """Names and simple properties of Kubernetes objects, whether they are stored or written in a manifest."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from contextlib import suppress
 from functools import lru_cache

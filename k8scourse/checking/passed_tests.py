@@ -1,7 +1,5 @@
 """Remembers the tests that a milestone's files have passed, so that a later Check does not repeat them."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 

@@ -4,8 +4,6 @@ KEDA polls every 30 seconds and the HPA syncs every 15, and load can arrive at a
 first load onward, an answer runs in several forks that differ only in this offset.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Measures what Pods cost: the time for which they occupy nodes."""
 
-from __future__ import annotations
-
 from k8scourse.api import Cluster
 from k8scourse.kube.component_helpers.pod_status import is_terminal
 from k8scourse.kube.machinery.duration import SECOND

@@ -1,7 +1,5 @@
 """Finds out whether Apply can still bring a milestone's cluster to the state of its files, and how to rebuild it."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Iterable
 

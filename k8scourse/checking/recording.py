@@ -1,7 +1,5 @@
 """Records the test of a goal moment by moment, so that the live view can play it."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from contextlib import suppress
 from dataclasses import replace

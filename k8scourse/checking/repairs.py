@@ -3,8 +3,6 @@
 The simulator cannot run that container, so only the task's author knows which change repairs it.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

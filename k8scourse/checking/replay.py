@@ -1,7 +1,5 @@
 """Runs an answer in a new session."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 

@@ -1,7 +1,5 @@
 """The result of checking an answer: points per goal, the first failure, and its location in the answer."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field, replace

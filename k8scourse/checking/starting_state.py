@@ -3,8 +3,6 @@
 Setup that does not depend on the answer runs once per variant. Answers run on forks.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """A session on a task's cluster. The learner's workbench and the grader's replay are both this class."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence, Set
 from contextlib import suppress
@@ -14,8 +12,8 @@ from k8scourse.checking.answer_cluster import AnswerBackend
 from k8scourse.checking.answers import may_work_elsewhere
 from k8scourse.checking.guard import AnswerGuard
 from k8scourse.checking.objects import manifest_objects, object_title, pod_spec
-from k8scourse.checking.rules.evidence import Evidence, Violation
 from k8scourse.checking.rules.exemptions import command_violations
+from k8scourse.checking.rules.footprint import Footprint, Violation
 from k8scourse.checking.rules.writes import ObjectWrites
 from k8scourse.checking.starting_state import BrokenTaskError, run_steps, starting_state, write_starting_files
 from k8scourse.host.workspace.base import plain_text
@@ -90,7 +88,7 @@ class Checkpoint:
 
     Attributes:
         backend: A fork of the cluster.
-        evidence: What the learner has done to it.
+        footprint: What the learner has done to it.
         part_groups: The part groups that have begun. There are none if the task has only questions or a Dockerfile.
         finished: The checkpoint at the end of each earlier part group.
         files: The files of a milestone, whose goals look at nothing else.
@@ -98,7 +96,7 @@ class Checkpoint:
     """
 
     backend: AnswerBackend
-    evidence: Evidence
+    footprint: Footprint
     part_groups: Sequence[PartGroup] = ()
     finished: Sequence[Checkpoint] = ()
     files: Mapping[str, str] = field(default_factory=dict)
@@ -107,7 +105,7 @@ class Checkpoint:
     @cached_property
     def rules(self) -> Restrictions:
         """What any part of the task allows."""
-        return combined(self.evidence.instance.restrictions.values())
+        return combined(self.footprint.instance.restrictions.values())
 
     @cached_property
     def violations(self) -> list[Violation]:
@@ -116,12 +114,12 @@ class Checkpoint:
         for group in self.part_groups:
             for part in group.parts:
                 kinds += part.kinds
-        return command_violations(self.evidence, self.rules, kinds)
+        return command_violations(self.footprint, self.rules, kinds)
 
     @cached_property
     def created(self) -> list[Object]:
         """The objects that the learner has created and that still exist."""
-        return [edit.remaining for edit in self.evidence.edits if edit.is_created and edit.remaining]
+        return [edit.remaining for edit in self.footprint.edits if edit.is_created and edit.remaining]
 
     @cached_property
     def extras(self) -> list[Object]:
@@ -292,7 +290,7 @@ class TaskSession(Session):
         What no file could describe is left out: a controller's dependents, and workloads that only try something.
         """
         commands = {command.start: command for command in self.commands}
-        tests = list(filter(pod_spec, self._last_change.evidence.unnamed))
+        tests = list(filter(pod_spec, self._last_change.footprint.unnamed))
         changes = []
         for edit in self._guard.tracker.edits():
             obj = edit.remaining
@@ -447,14 +445,14 @@ class TaskSession(Session):
         before = self._start.cluster
         if not self._part_groups:
             # The terminal is only for exploring, so nothing that happens in it counts.
-            return Checkpoint(self._start, Evidence(self.instance, (), before, before))
+            return Checkpoint(self._start, Footprint(self.instance, (), before, before))
         starter: list[Object] = []
         for part in self.task.parts:
             if part.kind == "manifest":
                 starter += manifest_objects(self.instance.starter.get(part.name, ""))
         backend = self._backend.fork()
         test_pods = {object_key("pods", namespace, name) for name, namespace in self.instance.test_pods}
-        evidence = Evidence(
+        footprint = Footprint(
             self.instance,
             starter,
             before,
@@ -466,5 +464,5 @@ class TaskSession(Session):
         finished = tuple(self._finished_groups)
         files = self.files.texts() if self.task.project else {}
         return Checkpoint(
-            backend, evidence, self._part_groups[: len(finished) + 1], finished, files, tuple(self.actions)
+            backend, footprint, self._part_groups[: len(finished) + 1], finished, files, tuple(self.actions)
         )

@@ -5,8 +5,6 @@ undecided, whether it would pass or fail. A smaller gap, such as a skipped comma
 effects out. So it makes a failure undecided, and leaves a pass alone.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator
@@ -53,7 +51,7 @@ class OwnAssumptions:
         self._task = task
         self._checkpoint = checkpoint
         self._dockerfile = dockerfile
-        self._given = _words_of_task(task, checkpoint.evidence.instance.seed)
+        self._given = _words_of_task(task, checkpoint.footprint.instance.seed)
 
     def first_in(self, cluster: Cluster) -> AssumedPart | None:
         """Return the first such part in a cluster, or None."""
@@ -68,13 +66,13 @@ class OwnAssumptions:
         return None
 
     def _ignored_settings(self, cluster: Cluster) -> Iterator[str]:
-        for written in self._checkpoint.evidence.written:
+        for written in self._checkpoint.footprint.written:
             given = _ignored_in(cluster, written.original) if written.original else []
             yield from (setting for setting in _ignored_in(cluster, written.obj) if setting not in given)
 
     @cached_property
     def _skipped_at_start(self) -> frozenset[str]:
-        return frozenset(_skipped_commands(self._checkpoint.evidence.before))
+        return frozenset(_skipped_commands(self._checkpoint.footprint.before))
 
     def _parts(self, cluster: Cluster) -> Iterator[AssumedPart]:
         build = cluster.control.image_builder.last if cluster.view.has_built_images else None
@@ -92,7 +90,7 @@ class OwnAssumptions:
                     yield from kubelet.queries.assumed_parts(pod, container)
 
     def _vouches_for(self, cluster: Cluster, pod: Object, container: Object) -> bool:
-        return vouches_for(self._task, self._checkpoint.evidence.instance, AnswerBackend(cluster), pod, container)
+        return vouches_for(self._task, self._checkpoint.footprint.instance, AnswerBackend(cluster), pod, container)
 
     def _may_be_own(self, cluster: Cluster, container: Object) -> bool:
         """Spare the replay of processes that the task has given."""
@@ -123,7 +121,7 @@ class OwnAssumptions:
     @cached_property
     def _stated_images(self) -> frozenset[str]:
         """The images in `effects` expectations, where one without a tag stands for all its tags."""
-        steps = [step.value for goal in self._checkpoint.evidence.instance.goals for step in goal.expect]
+        steps = [step.value for goal in self._checkpoint.footprint.instance.goals for step in goal.expect]
         return frozenset(short_name(step["effects"]["has"].get("image", "")) for step in steps if "effects" in step)
 
     @cached_property

@@ -1,7 +1,5 @@
 """The input of a check: the learner's work, and how much effort checking it may take."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from k8scourse.checking.phases import PHASES, PollingPhase

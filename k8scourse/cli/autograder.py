@@ -4,8 +4,6 @@ Gradescope builds an image from the zip archive by running `setup.sh`. For each 
 /autograder/submission and writes /autograder/results/results.json. The archive bundles this version of k8scourse.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -1,7 +1,5 @@
 """The program in a Gradescope autograder: it grades one submission, or with --self-test, each reference solution."""
 
-from __future__ import annotations
-
 import json
 import sys
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """Command-line options that configure a cluster."""
 
-from __future__ import annotations
-
 import argparse
 import sys
 import time

@@ -3,8 +3,6 @@
 What needs the simulator is imported where it is used, because `grade` leaves the simulator to its workers.
 """
 
-from __future__ import annotations
-
 __lazy_modules__ = [
     "k8scourse.checking.starting_state",
     # Only the commands that grade need these, which import the workers and SQLAlchemy.

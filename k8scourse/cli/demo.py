@@ -1,7 +1,5 @@
 """A small class that has handed in its homework, for `k8scourse course init --demo`."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from contextlib import closing
 from datetime import date, timedelta

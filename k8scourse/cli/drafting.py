@@ -1,7 +1,5 @@
 """The commands that write the first version of an exercise, and the faults of a private exam."""
 
-from __future__ import annotations
-
 import argparse
 import sys
 from collections import Counter

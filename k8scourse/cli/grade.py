@@ -1,7 +1,5 @@
 """Grades a class for `k8scourse course grade`. Notebooks are read as data and never run."""
 
-from __future__ import annotations
-
 import argparse
 import itertools
 import sys

@@ -1,7 +1,5 @@
 """`k8scourse gradebook points | settle | deduction | withdraw | release | history`: change and audit grades."""
 
-from __future__ import annotations
-
 import argparse
 import sys
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """The options of `course grade` and `course review`. Declaring them needs neither the graders nor the gradebook."""
 
-from __future__ import annotations
-
 import argparse
 import os
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The `k8scourse lab [FOLDER]` command."""
 
-from __future__ import annotations
-
 import argparse
 from pathlib import Path
 

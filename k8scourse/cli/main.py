@@ -4,8 +4,6 @@ Subcommand modules are imported on demand. Errors are printed as one line on std
 for a usage error and 130 for an interrupt.
 """
 
-from __future__ import annotations
-
 import argparse
 import atexit
 import gc

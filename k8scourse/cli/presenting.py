@@ -1,7 +1,5 @@
 """The verbs of `k8scourse course` that write something to show: slides and experiments."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from contextlib import closing
 from functools import partial

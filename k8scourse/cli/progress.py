@@ -1,7 +1,5 @@
 """`k8scourse progress`: show a learner's progress across all chapters."""
 
-from __future__ import annotations
-
 import argparse
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """The verbs of `k8scourse course` that concern the lessons: preview and build, and their part of check."""
 
-from __future__ import annotations
-
 import argparse
 import importlib.util
 from collections.abc import Iterable, Iterator

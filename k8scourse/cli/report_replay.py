@@ -1,7 +1,5 @@
 """Replays a problem report in a grading worker, which has limits on CPU time and memory."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator
 from contextlib import closing

@@ -1,7 +1,5 @@
 """Runs the page of `k8scourse course review` until it is interrupted."""
 
-from __future__ import annotations
-
 import argparse
 import asyncio
 import io

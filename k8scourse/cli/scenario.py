@@ -1,7 +1,5 @@
 """The ``k8scourse scenario run | check FILES`` command."""
 
-from __future__ import annotations
-
 import argparse
 import sys
 from collections.abc import Iterable, Sequence

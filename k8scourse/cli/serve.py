@@ -1,7 +1,5 @@
 """`k8scourse serve [MANIFEST ...]`: serve a simulated cluster to kubectl and other clients."""
 
-from __future__ import annotations
-
 import argparse
 import os
 import shlex

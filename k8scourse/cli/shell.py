@@ -1,7 +1,5 @@
 """`k8scourse shell`: a simulated cluster's shell in an ordinary terminal."""
 
-from __future__ import annotations
-
 import argparse
 import os
 import shlex

@@ -1,7 +1,5 @@
 """Draft, check, try, build and list tasks."""
 
-from __future__ import annotations
-
 import argparse
 import json
 import os

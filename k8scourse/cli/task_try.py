@@ -1,7 +1,5 @@
 """`k8scourse task try`: prints what a learner is told about an answer, by running Check and the grader on it."""
 
-from __future__ import annotations
-
 import argparse
 from collections.abc import Mapping, Sequence
 from contextlib import closing

@@ -1,7 +1,5 @@
 """`k8scourse work`: open and hand in assignments, move a learner's work between computers, and replay a report."""
 
-from __future__ import annotations
-
 import argparse
 import sys
 from itertools import count

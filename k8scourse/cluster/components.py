@@ -1,7 +1,5 @@
 """The components of a cluster, in the order in which they receive watch events."""
 
-from __future__ import annotations
-
 from k8scourse.cluster.config import ClusterConfig
 from k8scourse.kube.autoscaling.horizontal_controller import HorizontalController
 from k8scourse.kube.autoscaling.load.generator import LoadGenerator

@@ -1,7 +1,5 @@
 """Parses the cluster configuration: the `cluster` section described in docs/tasks.md."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any

@@ -1,7 +1,5 @@
 """Assembles, forks and restores the components of one cluster."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager

@@ -1,7 +1,5 @@
 """Reads manifests in the forms that `Cluster` methods accept."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Mapping
 from pathlib import PurePath

@@ -1,7 +1,5 @@
 """Maps object fields to the file, line and column of the manifests that set them."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from k8scourse.kube.machinery.yaml import Document

@@ -1,7 +1,5 @@
 """Lets the Python API name a Pod as `kubectl exec` does, such as "deployment/web"."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready

@@ -1,7 +1,5 @@
 """The program `power-off`, which stands for what no client can do: cutting the power of a node."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from k8scourse.kube.machinery.well_known import CONTROL_PLANE_LABEL

@@ -4,8 +4,6 @@ They only observe. Their requests leave no trace in the cluster, and their resul
 A request is traced after something on its path may have changed, and the requests in between are only counted.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_right
 from collections import Counter

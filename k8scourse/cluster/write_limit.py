@@ -1,7 +1,5 @@
 """Limits the number of writes, because a single simulation step can create hundreds of Pods."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

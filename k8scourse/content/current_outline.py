@@ -1,7 +1,5 @@
 """The outline of the course that is in use, which is read once and then cached."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from functools import cache, lru_cache

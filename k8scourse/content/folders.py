@@ -4,8 +4,6 @@ Both have the folders `notebooks` and `exercises`, with the same layout. A proce
 which its entry point chooses: a command from its arguments, and a kernel from its working folder.
 """
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterator
 from contextlib import contextmanager

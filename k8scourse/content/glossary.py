@@ -1,7 +1,5 @@
 """Reads the glossary's definitions, which the lessons show on hover and focus."""
 
-from __future__ import annotations
-
 import re
 
 _ENTRY = re.compile(r"^\*\*([^*(]+?)(?: \((.+?)\))?:\*\* (.+?)(?: See \[.*)?$", re.M)

@@ -3,8 +3,6 @@
 All errors are reported at once, in the format of scenario files: `FILE:LINE: ID: PATH: problem; expectation`.
 """
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Iterable, Iterator, Sequence

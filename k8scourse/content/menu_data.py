@@ -1,7 +1,5 @@
 """Convert the outline to the JSON data from which the Course menu is built."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

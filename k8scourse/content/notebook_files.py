@@ -1,7 +1,5 @@
 """Find the notebooks that make up a course, both the built-in ones and a teacher's."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

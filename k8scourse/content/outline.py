@@ -1,7 +1,5 @@
 """The course outline: its chapters, pages and routes."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, field

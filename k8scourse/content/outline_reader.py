@@ -12,8 +12,6 @@ which lessons each route has, and `notebooks/endings/` has the pages that end th
 A teacher's course.yaml chooses and orders the chapters. Their own need neither metadata nor an overview.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import replace

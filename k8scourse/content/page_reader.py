@@ -1,7 +1,5 @@
 """Read one notebook as a page of the outline: its title, its tasks and its `k8scourse` metadata."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Mapping

@@ -3,8 +3,6 @@
 It reads the rendered text as js/src/labextension/lesson/predictions.js does, and so finds what a learner is offered.
 """
 
-from __future__ import annotations
-
 import html
 import re
 from collections.abc import Iterator, Sequence

@@ -3,8 +3,6 @@
 docs/your-own-course.md describes their form. `learner/lesson_answers.py` reads what a learner has answered.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 import re

@@ -4,8 +4,6 @@
 list is the only place that says what is on a route.
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass

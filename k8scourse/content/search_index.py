@@ -1,7 +1,5 @@
 """The text of the lessons, section by section, for the search in the Course menu and in the book."""
 
-from __future__ import annotations
-
 import html
 import json
 import re

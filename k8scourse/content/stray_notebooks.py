@@ -1,7 +1,5 @@
 """Recognizes the notebooks in a teacher's chapter that are probably no lessons, and that may hold answers."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Collection

@@ -1,7 +1,5 @@
 """The part of course.yaml that says what a course is: its title, its chapters in order, and its routes."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from functools import lru_cache
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Finds the errors in the content of a task's file: against its JSON Schema, and between its keys."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Changes the values in a manifest, and keeps the layout, order and comments of all other lines."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from typing import Any

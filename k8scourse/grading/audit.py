@@ -5,8 +5,6 @@ deliberately repeats a little arithmetic instead of calling the code that scores
 loss has none of the reasons below makes the grade pending, whatever went wrong. It never raises a grade.
 """
 
-from __future__ import annotations
-
 import math
 from collections import defaultdict
 from collections.abc import Mapping, Sequence

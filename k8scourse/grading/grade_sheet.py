@@ -1,7 +1,5 @@
 """A common interface to Moodle grading worksheets and Canvas gradebooks."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace

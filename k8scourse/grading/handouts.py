@@ -1,7 +1,5 @@
 """Writes the file that hands out an assignment. It has each learner's variant, without solutions or seeds."""
 
-from __future__ import annotations
-
 __lazy_modules__ = ["k8scourse.checking.checker"]  # It imports the simulator.
 
 import io

@@ -1,7 +1,5 @@
 """HTML helpers that escape untrusted text and replace unprintable characters."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

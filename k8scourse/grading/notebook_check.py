@@ -1,7 +1,5 @@
 """Scores the answers in a notebook for `k8scourse task check`. The notebook is data, and none of its cells is run."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Reads and writes points as people and learning systems do."""
 
-from __future__ import annotations
-
 import re
 
 _NUMBER = re.compile(r"(?P<whole>-?[0-9]+(?:[.,'’\s][0-9]{3})*?)(?:[.,](?P<decimals>[0-9]+))?")

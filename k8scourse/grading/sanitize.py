@@ -1,7 +1,5 @@
 """Sanitization of untrusted strings for display, storage and file names."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import re

@@ -1,7 +1,5 @@
 """The one parser for deadlines, extensions and submission times. Submission times are kept in UTC, to the second."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from datetime import UTC, datetime, timedelta, timezone, tzinfo

@@ -3,8 +3,6 @@
 A result is kept under a digest of the build, the task and the variant. Failures are never kept.
 """
 
-from __future__ import annotations
-
 # These import the simulator, which is not needed if all results are known.
 __lazy_modules__ = [
     "k8scourse.authoring.validation",

@@ -1,7 +1,5 @@
 """Opens a page in the user's browser."""
 
-from __future__ import annotations
-
 import os
 import sys
 import webbrowser

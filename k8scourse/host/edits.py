@@ -4,8 +4,6 @@ A file counts as edited unless it has the digest that was recorded when it was w
 outside the output, so that they are not published or uploaded with it.
 """
 
-from __future__ import annotations
-
 import hashlib
 import shutil
 from collections.abc import Callable, Iterator

@@ -1,7 +1,5 @@
 """Turns the bytes of users' files into text. Files that only k8scourse writes are read as plain UTF-8."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from k8scourse.errors import K8sCourseError

@@ -1,7 +1,5 @@
 """Finds the files of a real cluster's export, on disk or in an archive, within a limit on their size."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from os import PathLike
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The random key from which the placeholders for credentials are derived. It never leaves the user's computer."""
 
-from __future__ import annotations
-
 import secrets
 from contextlib import suppress
 from pathlib import Path

@@ -5,8 +5,6 @@ recognizes an earlier version by its content (`check_replaceable`). Both refuse 
 manifest also has each file's digest, so that a file that was edited is kept (see `edits`).
 """
 
-from __future__ import annotations
-
 import errno
 import json
 import os

@@ -1,7 +1,5 @@
 """Reads zip files that other people have made, within limits on memory and time."""
 
-from __future__ import annotations
-
 import errno
 import io
 import stat

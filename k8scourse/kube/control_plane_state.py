@@ -1,7 +1,5 @@
 """Which parts of the control plane run. No object can record that, because nothing is stored while they are down."""
 
-from __future__ import annotations
-
 from typing import Literal, NamedTuple
 
 MemberRole = Literal["leader", "follower", "learner", "running", "cut off", "down"]

@@ -3,8 +3,6 @@
 Without a quorum, API requests that need etcd fail and controllers wait. Containers keep running.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager

@@ -1,7 +1,5 @@
 """What to do when a tutorial's command needs the internet, a machine or a local cluster's tool."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 from dataclasses import dataclass
 from enum import Enum

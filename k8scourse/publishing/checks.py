@@ -1,7 +1,5 @@
 """What `course check` finds out about a teacher's chapters, lessons and experiments."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from contextlib import chdir

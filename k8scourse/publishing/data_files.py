@@ -1,7 +1,5 @@
 """The files beside the package that a wheel has inside it. Standard library only: package builds load this by path."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

@@ -4,8 +4,6 @@ The simulator plays every setting of the controls now, and the page looks the re
 code as the notebook. See js/src/chunks/experiments.js.
 """
 
-from __future__ import annotations
-
 import gzip
 import json
 import sys

@@ -1,7 +1,5 @@
 """Writes the folder that learners get. It opens with `python start.py`, on Binder, and on a hub."""
 
-from __future__ import annotations
-
 import shutil
 import zipfile
 from pathlib import Path

@@ -3,8 +3,6 @@
 Nothing is published unless the outline leads to it: a lesson, what the lesson opens, and the files that it links to.
 """
 
-from __future__ import annotations
-
 import json
 import posixpath
 import re

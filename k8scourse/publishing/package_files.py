@@ -1,7 +1,5 @@
 """Lists the files of this k8scourse, whether it is a clone or an installed wheel, and packs them as a wheel."""
 
-from __future__ import annotations
-
 import base64
 import csv
 import hashlib

@@ -1,7 +1,5 @@
 """Writes the parts of notebooks that follow from the outline: the start page, tables, and Previous and Next."""
 
-from __future__ import annotations
-
 import json
 import posixpath
 import re

@@ -1,7 +1,5 @@
 """Shows a teacher their course as a learner gets it, and publishes their edits whenever the page is reloaded."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from datetime import UTC, datetime
 from pathlib import Path

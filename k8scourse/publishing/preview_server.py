@@ -1,7 +1,5 @@
 """Makes a Jupyter server bring the preview up to date before it serves one of its pages."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from typing import Any

@@ -4,8 +4,6 @@ The wheels are built from the installed packages that the tests ran with. Compil
 pure Python fallbacks. Bytecode replaces source files, which halves the initial startup time.
 """
 
-from __future__ import annotations
-
 import hashlib
 import importlib.metadata
 import io

@@ -4,8 +4,6 @@ Each lesson contributes its figures, one prediction to vote on, and the commands
 A presentation is one file that needs no network.
 """
 
-from __future__ import annotations
-
 import html
 import json
 import posixpath

@@ -4,8 +4,6 @@ Beside it are the first page with the experiments, the book, and the slides.
 The site makes no third-party requests. Build-time downloads are pinned in lite/package-lock.json.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import shutil

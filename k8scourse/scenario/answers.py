@@ -1,7 +1,5 @@
 """Expectations about the response to the last write, command, or request (see docs/keywords.md)."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from typing import Any

@@ -1,7 +1,5 @@
 """Authorization expectations (see docs/keywords.md)."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Scenario keywords for metrics and white-box autoscaling tests (see tests/conformance/README.md)."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The interface between the scenario runner and a cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
 

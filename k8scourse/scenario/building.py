@@ -1,7 +1,5 @@
 """Scenario actions and expectations for image builds (see docs/keywords.md)."""
 
-from __future__ import annotations
-
 import fnmatch
 import shlex
 from collections.abc import Mapping, Sequence

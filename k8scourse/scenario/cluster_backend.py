@@ -1,7 +1,5 @@
 """The scenario backend for a simulated Cluster. No other scenario module depends on Cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Any, Self
 

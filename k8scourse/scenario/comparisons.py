@@ -1,7 +1,5 @@
 """Comparison operators for field expectations (see docs/keywords.md)."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping
 from contextlib import suppress

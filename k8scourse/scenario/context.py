@@ -1,7 +1,5 @@
 """The state that a running scenario passes to actions and expectations: its backend, responses and object lookups."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any

@@ -1,7 +1,5 @@
 """Validation errors in scenario files."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from difflib import get_close_matches

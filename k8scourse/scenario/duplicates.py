@@ -1,7 +1,5 @@
 """Detects duplicate keys in YAML mappings, which most parsers silently overwrite."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import yaml

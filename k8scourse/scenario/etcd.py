@@ -1,7 +1,5 @@
 """White-box scenario actions and expectations for the etcd client API (see tests/conformance/README.md)."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The reasons with which expectations and the course's drills fail. Their words are in failure_reasons.yaml."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import cache
 from importlib import resources

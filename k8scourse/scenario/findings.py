@@ -3,8 +3,6 @@
 Code that rephrases them, such as exercise feedback, must use their types and fields instead of parsing the text.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any

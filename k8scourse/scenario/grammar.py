@@ -4,8 +4,6 @@ For oneOf and anyOf, jsonschema reports errors from every branch. This module pi
 likely intended, so that one mistake produces one error.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from functools import cache

@@ -1,7 +1,5 @@
 """The registry of scenario actions and expectations."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import TYPE_CHECKING, Any

@@ -3,8 +3,6 @@
 See tests/conformance/README.md.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Expectations about collections: counts, names, rejected list requests and kubectl tables."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Mapping

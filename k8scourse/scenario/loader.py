@@ -1,7 +1,5 @@
 """Loads scenario files with source positions and validates them against the schema."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Iterable, Mapping
 from pathlib import Path as FilePath

@@ -1,7 +1,5 @@
 """The data model of a scenario file: scenarios, fixtures and source positions."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any, Protocol

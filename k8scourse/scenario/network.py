@@ -1,7 +1,5 @@
 """Expectations about connections, Ingress routes and DNS (see docs/keywords.md)."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Expectations about objects and their fields, conditions and events (see docs/keywords.md)."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from itertools import pairwise
 from typing import Any

@@ -3,8 +3,6 @@
 Shell and Dockerfile variables such as ``${VAR}`` and ``${VAR:-default}`` are left unchanged.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """Expectations about pod placement and container status (see docs/keywords.md)."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Any
 

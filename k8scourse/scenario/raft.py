@@ -1,7 +1,5 @@
 """White-box actions and expectations that drive a Raft group step by step (see tests/conformance/README.md)."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Scenario reports as text, JSON and JUnit XML."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from collections.abc import Iterable, Sequence

@@ -1,7 +1,5 @@
 """Static scenario rules: how fixtures are merged and which actions may fail (see tests/conformance/README.md)."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The scenario runner (see tests/conformance/README.md)."""
 
-from __future__ import annotations
-
 import traceback
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """White-box expectations about scheduler plugin scores (see tests/conformance/README.md)."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Readable messages for scenario schema validation errors."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING, Any

@@ -1,7 +1,5 @@
 """Expectations about duration formatting and cron schedules (see tests/conformance/README.md)."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

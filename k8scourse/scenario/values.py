@@ -1,7 +1,5 @@
 """Comparison and formatting of values in expectations (see tests/conformance/README.md)."""
 
-from __future__ import annotations
-
 import json
 import re
 from dataclasses import fields, is_dataclass

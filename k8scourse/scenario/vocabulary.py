@@ -1,7 +1,5 @@
 """Imports all modules that register scenario actions and expectations."""
 
-from __future__ import annotations
-
 from k8scourse.scenario import (
     answers,
     authorization,

@@ -1,7 +1,5 @@
 """Actions that modify objects, run kubectl, send requests or advance time (see docs/keywords.md)."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Mapping

@@ -5,8 +5,6 @@ which a browser could not provide. If two of them use the same number, every rea
 the second writer notices this and tries again.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 import math

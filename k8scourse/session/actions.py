@@ -1,7 +1,5 @@
 """The actions of a user at a workbench, and their JSON and text forms."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from typing import Any, NamedTuple

@@ -1,7 +1,5 @@
 """Saves the numbered edits that a page sends until they are acknowledged. js/src/edits.js is the other side."""
 
-from __future__ import annotations
-
 from itertools import count
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Keeps the objects of a real cluster out of a log when they are pasted into the editor."""
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Keeps a session and its action log equal: every action is saved, and Undo restores the state of a shorter log."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Remembers which files a session changes, so that they can be shown, saved and restored."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterable, Iterator
 from contextlib import contextmanager, suppress

@@ -1,7 +1,5 @@
 """A session with manifests, each of which is either a file or a text in memory."""
 
-from __future__ import annotations
-
 import hashlib
 import posixpath
 import shlex

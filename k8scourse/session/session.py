@@ -1,7 +1,5 @@
 """Applies actions to a cluster, its files and its terminal."""
 
-from __future__ import annotations
-
 import posixpath
 import shlex
 from collections.abc import Iterable, Sequence

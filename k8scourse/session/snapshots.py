@@ -5,8 +5,6 @@ those as generators, which cannot be forked. A port-forward is the exception, si
 only waits, so the terminal can stand in for it, until it ends by itself. The log is then replayed from its start.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from k8scourse.host.workspace import MemoryWorkspace

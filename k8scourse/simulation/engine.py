@@ -4,8 +4,6 @@ Each event is a tuple of (time, sequence, component, method, arguments). `settle
 advances the clock from one event to the next without sleeping.
 """
 
-from __future__ import annotations
-
 import gc
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager

@@ -3,8 +3,6 @@
 A reason is data. It is made in the branch that decides, and everything that explains only puts it into words.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from enum import Enum, auto
 from typing import Any, NamedTuple

@@ -4,8 +4,6 @@ A notebook uses a cluster in one thread while the HTTP server handles clients in
 access; long-running calls yield the lock whenever the cluster has settled.
 """
 
-from __future__ import annotations
-
 import threading
 from functools import wraps
 from types import FunctionType

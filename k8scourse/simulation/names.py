@@ -6,8 +6,6 @@ names of unrelated objects.
 The same seed and steps produce the same names on every machine. Stored notebooks and graded exercises rely on this.
 """
 
-from __future__ import annotations
-
 from hashlib import blake2b
 
 ALPHABET = "bcdfghjklmnpqrstvwxz2456789"

@@ -1,7 +1,5 @@
 """Lets a component find another one by its interface, without importing its implementation."""
 
-from __future__ import annotations
-
 from typing import Any, TypeVar
 
 Service = TypeVar("Service")

@@ -1,7 +1,5 @@
 """An append-only log that forks in constant time."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 

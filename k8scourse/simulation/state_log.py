@@ -1,7 +1,5 @@
 """The recent values of something that no object records, each with the moment at which it began."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """The text of answers: the source of `%%answer` cells, and the answers in a task's file."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -5,8 +5,6 @@ It is a zip archive of data, with no notebook and no code. `assignment.json` has
 its entries. A personal file has a single entry, and the ID of its owner.
 """
 
-from __future__ import annotations
-
 import io
 import json
 import operator

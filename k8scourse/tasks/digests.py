@@ -1,7 +1,5 @@
 """Digests that tell which edits of a task's content matter for work that has already been done."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections.abc import Collection, Mapping

@@ -3,8 +3,6 @@
 A version is a digest of what the task asks, so it also proves that the restored task is the one that learners had.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from functools import lru_cache

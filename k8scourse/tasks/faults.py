@@ -1,7 +1,5 @@
 """The variable `fault`, which gives a diagnosis task several causes for one symptom."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The part of an exercise that a learner receives: one variant's task, starting state and public goals."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import re

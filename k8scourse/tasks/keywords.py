@@ -4,8 +4,6 @@ The modules in `checking/keywords` declare them. The task schema and docs/keywor
 records, and Check asks a record what it may say. The other words of scenarios are for conformance tests.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from inspect import getdoc

@@ -1,7 +1,5 @@
 """The step with which incidents and exams test whether a repair outlives the Pods that are running."""
 
-from __future__ import annotations
-
 
 def replace_pods_command(namespace: str, pods: str) -> str:
     """Return the command for a goal's `shell` step. *pods* is names or a selector, as kubectl takes them."""

@@ -1,7 +1,5 @@
 """Makes Markdown from an assignment file safe to show in JupyterLab, which would load what it names."""
 
-from __future__ import annotations
-
 import re
 
 _ENTITIES = {ord(character): f"&#{ord(character)};" for character in "[`$\\\n"}

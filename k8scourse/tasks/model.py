@@ -1,7 +1,5 @@
 """The task data model: task text, cluster configuration, answer parts and goals."""
 
-from __future__ import annotations
-
 import dataclasses
 import hashlib
 import json

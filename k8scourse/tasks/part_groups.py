@@ -1,7 +1,5 @@
 """The groups of parts on which a learner works at the workbench, one group after another."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 
 from k8scourse.scenario.model import LocatedValue

@@ -4,8 +4,6 @@ A task declares its type with the key `type`. Other code asks the task's `Policy
 new type needs only an entry in `POLICIES`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any

@@ -1,7 +1,5 @@
 """A project: tasks, called milestones, that add to the same files. Its `project.yaml` has what they share."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from itertools import chain
 from posixpath import basename

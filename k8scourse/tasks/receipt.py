@@ -3,8 +3,6 @@
 It is the assignment's manifest with one more key. It is untrusted, so it can make a grade pending but never raise one.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """What an answer may and may not change, and the sentences that state it in the task."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, replace
 from typing import Any

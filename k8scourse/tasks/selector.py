@@ -5,8 +5,6 @@ is a random number whose remainder is the index of that learner's entry. A polyn
 coefficients, so they say nothing about the IDs. In return, every other ID selects some entry too.
 """
 
-from __future__ import annotations
-
 import hashlib
 import hmac
 from collections.abc import Mapping, Sequence

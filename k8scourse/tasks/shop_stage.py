@@ -1,7 +1,5 @@
 """Stages of the shop: a part of the project's reference solution, running, with which a lesson or a task opens."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace

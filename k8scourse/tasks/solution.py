@@ -1,7 +1,5 @@
 """The answers in a task's file: its solution, other correct answers and typical wrong ones."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass

@@ -3,8 +3,6 @@
 Each value depends only on the seed, the task and the variable, not on other variables or their order.
 """
 
-from __future__ import annotations
-
 import hashlib
 import hmac
 import re

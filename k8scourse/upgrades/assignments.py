@@ -1,7 +1,5 @@
 """Translates what an instructor has handed out with an earlier release."""
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Collection, Iterable, Mapping
 from typing import Any

@@ -1,7 +1,5 @@
 """Upgrades a teacher's course folder. The gradebook has its own migrations, which Alembic runs."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from contextlib import suppress

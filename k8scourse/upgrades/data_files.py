@@ -1,7 +1,5 @@
 """Reads the YAML files of this package."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import cache
 from importlib import resources

@@ -4,8 +4,6 @@ Release 0.4.0 had other goals, kept no options, and saved a choice as a letter. 
 questions about each fault: where it was, and what was wrong there.
 """
 
-from __future__ import annotations
-
 import random
 from collections.abc import Callable, Collection, Mapping, Sequence
 from string import ascii_lowercase

@@ -1,7 +1,5 @@
 """The built-in tasks that no longer exist, although saved work may name them."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from k8scourse.upgrades.data_files import read_data

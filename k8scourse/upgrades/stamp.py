@@ -1,7 +1,5 @@
 """The format version of stored data. It is the key `format` in one JSON file of each folder or archive."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

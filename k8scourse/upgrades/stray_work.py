@@ -3,8 +3,6 @@
 The old folders stay as they are. Each gets a record, so that it is merged again only if it changes.
 """
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress

@@ -4,8 +4,6 @@ The stamp is in the summary of their progress. Earlier releases ignore an unknow
 to restore an archive with an unknown file.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Mapping

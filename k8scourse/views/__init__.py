@@ -4,8 +4,6 @@ Each topic has its own subpackage. The public names are imported lazily because 
 the simulator.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from k8scourse._lazy import lazy_exports

@@ -1,7 +1,5 @@
 """The program `course` in a shell without a task: `course status`, `course what-if` and `course explain`."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Callable, Iterable, Sequence
 from typing import TYPE_CHECKING, NamedTuple

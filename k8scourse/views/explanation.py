@@ -1,7 +1,5 @@
 """Renders an `Explanation` as HTML."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from k8scourse.analysis.clock import format_elapsed

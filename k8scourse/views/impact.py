@@ -1,7 +1,5 @@
 """Draws an `Impact`: a timeline for each workload that is harmed or recovers, and then the other changes."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import groupby
 

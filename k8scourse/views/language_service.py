@@ -1,7 +1,5 @@
 """Completion, help and diagnostics for notebook cells and the manifest editor."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import TYPE_CHECKING
 

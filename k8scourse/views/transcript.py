@@ -1,7 +1,5 @@
 """Renders shell commands with their output."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass

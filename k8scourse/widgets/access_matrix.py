@@ -1,13 +1,12 @@
 """A widget that shows the access matrix and explains the selected cell."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Unpack
+from typing import Unpack
 
 from k8scourse.analysis.access.cells import explain_cell
 from k8scourse.analysis.access.grid import rows_of
 from k8scourse.analysis.access.hints import hints
 from k8scourse.analysis.access.request_attributes import build_request_info, format_resource
+from k8scourse.api import Cluster
 from k8scourse.kube.apiserver.users import AUTHENTICATED_GROUP
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.views import access
@@ -15,9 +14,6 @@ from k8scourse.views.access import matrix_table
 from k8scourse.views.drawing.markup import paragraphs
 from k8scourse.widgets.arguments import WidgetOptions, checked
 from k8scourse.widgets.explorer import CellExplorer, field, suggestions
-
-if TYPE_CHECKING:
-    from k8scourse.api import Cluster
 
 
 class AccessMatrix(CellExplorer):

@@ -1,7 +1,5 @@
 """Keeps the `%%answer` cells of an exercise's notebook equal to the work in its workbench."""
 
-from __future__ import annotations
-
 from k8scourse.course.attempts.attempt import Attempt
 from k8scourse.messages.workbench import AnswerCells
 from k8scourse.session.action_log import has_work

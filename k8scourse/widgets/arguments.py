@@ -1,17 +1,14 @@
 """Checks the arguments of the public widgets against their annotations."""
 
-from __future__ import annotations
-
 import inspect
 import reprlib
+from annotationlib import Format
 from collections.abc import Callable, Collection, Sequence
 from functools import cache, wraps
 from types import NoneType, UnionType
 from typing import Any, TypedDict, get_args, get_origin, get_type_hints
 
 from ipywidgets import Layout
-
-from k8scourse.api import Cluster
 
 
 class WidgetOptions(TypedDict, total=False):
@@ -24,7 +21,7 @@ class WidgetOptions(TypedDict, total=False):
 
 def checked[**Parameters, Result](method: Callable[Parameters, Result]) -> Callable[Parameters, Result]:
     """Make a method raise a TypeError that names a wrong argument. Its `**options` must be `WidgetOptions`."""
-    signature = inspect.signature(method)
+    signature = inspect.signature(method, annotation_format=Format.FORWARDREF)  # The class is not defined yet.
 
     @wraps(method)
     def call(*args: Parameters.args, **kwargs: Parameters.kwargs) -> Result:
@@ -53,7 +50,7 @@ def checked[**Parameters, Result](method: Callable[Parameters, Result]) -> Calla
 
 @cache
 def _hints(method: Callable[..., object]) -> dict[str, Any]:
-    hints = get_type_hints(method, localns={"Cluster": Cluster})
+    hints = get_type_hints(method)
     del hints["return"]
     return hints | get_type_hints(WidgetOptions) if hints.pop("options", None) else hints
 

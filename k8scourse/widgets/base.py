@@ -1,7 +1,5 @@
 """The base class for widgets: JavaScript loading, text output, and automatic refresh."""
 
-from __future__ import annotations
-
 import threading
 import uuid
 import weakref

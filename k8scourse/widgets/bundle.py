@@ -1,7 +1,5 @@
 """The widgets' JavaScript: a small loader embedded in each widget, and a bundle fetched once per page."""
 
-from __future__ import annotations
-
 import os
 import re
 from functools import cache

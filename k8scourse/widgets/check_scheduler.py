@@ -1,7 +1,5 @@
 """Decides when a workbench checks a task's goals, and runs each check in steps between the learner's requests."""
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Standard ipywidgets for the controls of an experiment. The page makes their edits without waiting for the kernel."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 import ipywidgets

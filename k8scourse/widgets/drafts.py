@@ -1,12 +1,10 @@
 """Checks the manifest that is being edited, and keeps the preview of its effect."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, NamedTuple
 
 from k8scourse.analysis.manifests.dry_run import MAX_STEPS, diagnostic, dry_run
 from k8scourse.analysis.unmatched_selectors import unmatched_selectors
-from k8scourse.analysis.what_if.trial import Trial
+from k8scourse.analysis.what_if.trial import TriedChange
 from k8scourse.decisions.decision import DecisionError
 from k8scourse.messages.editor import Diagnostic
 from k8scourse.simulation.engine import StepLimitError
@@ -86,12 +84,12 @@ class Previewer:
 
     def _try(self, cluster: BaseCluster, draft: Draft, *, has_preview: bool) -> None:
         base = self._with_companions(cluster, draft)
-        trials: list[Trial] = []
+        trials: list[TriedChange] = []
 
         def follow(fork: BaseCluster) -> None:
             # Whom an edit would harm or help could give away the fault that the learner is to find.
             if has_preview and not self._hides_causes:
-                trials.append(Trial(base, fork, cluster))
+                trials.append(TriedChange(base, fork, cluster))
 
         run = dry_run(base, draft.text, draft.path, follow)
         self.diagnostics += run.errors

@@ -1,11 +1,10 @@
 """The escalation graph widget."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Unpack
+from typing import Unpack
 
 from k8scourse.analysis.access.effective_permissions import attack_surface
 from k8scourse.analysis.manifests.lineage import reference
+from k8scourse.api import Cluster
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.machinery.unknown import UNKNOWN
 from k8scourse.views.access import who_could_become_admin
@@ -13,9 +12,6 @@ from k8scourse.views.access.graphs import escalations_graph
 from k8scourse.views.drawing.markup import Html, view
 from k8scourse.widgets.arguments import WidgetOptions, checked
 from k8scourse.widgets.base import Synced, ViewWidget
-
-if TYPE_CHECKING:
-    from k8scourse.api import Cluster
 
 
 class EscalationGraph(ViewWidget):

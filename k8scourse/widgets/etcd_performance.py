@@ -1,16 +1,12 @@
 """A widget that estimates etcd performance from disk latency, round-trip time, and member and client counts."""
 
-from __future__ import annotations
+from typing import Unpack
 
-from typing import TYPE_CHECKING, Unpack
-
+from k8scourse.api import Cluster
 from k8scourse.kube.etcd.performance import PerformanceParameters
 from k8scourse.views.consensus.speed import headline, speed
 from k8scourse.widgets.arguments import WidgetOptions, checked
 from k8scourse.widgets.explorer import Explorer, field, suggestions
-
-if TYPE_CHECKING:
-    from k8scourse.api import Cluster
 
 DISK_LATENCIES = {
     "0.2": "0.2 ms, NVMe",

@@ -1,7 +1,5 @@
 """An experiment on the page: its controls and their lines, the picture of its event, and the outcome of each goal."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import cast
 

@@ -1,7 +1,5 @@
 """Base classes for widgets with a form whose values immediately update a view."""
 
-from __future__ import annotations
-
 from abc import abstractmethod
 from collections.abc import Iterable, Sequence
 from typing import TYPE_CHECKING, Any, Unpack

@@ -1,7 +1,5 @@
 """Links an ipywidget to a field of a manifest. The text is the only state, and the widget follows it."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """What a frame of the live picture says besides its scene: the goals that hold in it, and the tests that it plays."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -1,7 +1,5 @@
 """What the card of an incident has besides its goals: the reports, the questions after the repair, and the debrief."""
 
-from __future__ import annotations
-
 from k8scourse.course.attempts.attempt import Attempt
 from k8scourse.course.help.debrief import debriefs_of, distraction_note, own_commands
 from k8scourse.course.help.goals import goals_of

@@ -1,7 +1,5 @@
 """A live picture of image builds."""
 
-from __future__ import annotations
-
 from k8scourse.analysis.system_objects import is_system
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.messages.picture import Traffic

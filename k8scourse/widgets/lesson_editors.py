@@ -1,7 +1,5 @@
 """The `ManifestEditor`s of a lesson. They have no editor or terminal of their own, and use those of its workbench."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """The kernel's side of our JupyterLab extension. It owns the state of the open lesson, which the page only draws."""
 
-from __future__ import annotations
-
 from functools import cached_property
 from typing import TYPE_CHECKING, Any, cast
 

@@ -1,7 +1,5 @@
 """The workbench of a lesson's cluster, which also shows the files of the lesson's `ManifestEditor`s."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from k8scourse.messages.workbench import ActRequest, TerminalOutput, Versions, WorkbenchFile, WorkbenchState

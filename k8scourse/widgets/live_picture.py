@@ -1,13 +1,12 @@
 """The live picture: it plays what happens in a cluster, and shows what the visitors get."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from copy import copy
 from itertools import pairwise
 from typing import TYPE_CHECKING, Unpack
 
 from k8scourse.analysis.reasons.words import word
+from k8scourse.api import Cluster
 from k8scourse.content.current_outline import lesson_notes
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.machinery.duration import SECOND, human_duration
@@ -47,7 +46,6 @@ from k8scourse.widgets.base import CourseWidget, Handlers, Synced
 from k8scourse.widgets.frames import SOLVED, Marks, PlayedTest
 
 if TYPE_CHECKING:
-    from k8scourse.api import Cluster
     from k8scourse.cluster.base import BaseCluster
 
 MAX_STORY_LENGTH = 30

@@ -4,8 +4,6 @@ Our JupyterLab extension shows workbenches beside the notebook. A cell that it r
 In other applications, the cell shows the workbench itself, and `%lesson` shows that of the lesson's cluster.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import comm

@@ -1,7 +1,5 @@
 """The editor of tasks and milestones, for a manifest of your own."""
 
-from __future__ import annotations
-
 import os
 import re
 from collections.abc import Callable, Mapping, Sequence

@@ -1,18 +1,14 @@
 """A widget that matches claims against volumes and explains the selected cell."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Unpack
+from typing import Unpack
 
 from k8scourse.analysis.manifests.lineage import location_in, reference
+from k8scourse.api import Cluster
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.views.drawing.markup import element
 from k8scourse.views.storage.match_table import match_table, name_of
 from k8scourse.widgets.arguments import WidgetOptions, checked
 from k8scourse.widgets.explorer import CellExplorer, field
-
-if TYPE_CHECKING:
-    from k8scourse.api import Cluster
 
 _FILTER_OPTIONS = [["", "all claims"], ["waiting", "pending claims"]]
 

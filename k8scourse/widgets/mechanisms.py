@@ -1,7 +1,5 @@
 """The pictures that show how a part of Kubernetes works. Each takes the arguments of `LivePicture`."""
 
-from __future__ import annotations
-
 from k8scourse.messages.picture import Traffic
 from k8scourse.views.live.control_plane import ControlPlaneSceneBuilder
 from k8scourse.views.live.intruder import IntruderSceneBuilder

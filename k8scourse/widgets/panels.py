@@ -1,7 +1,5 @@
 """The pictures that a workbench can show beside its editor."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import dataclass, replace
 from pkgutil import resolve_name

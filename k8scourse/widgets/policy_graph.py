@@ -1,7 +1,5 @@
 """A live picture of the connections that NetworkPolicies allow."""
 
-from __future__ import annotations
-
 from k8scourse.views.live.connections import ConnectionSceneBuilder
 from k8scourse.widgets.live_picture import LivePicture
 

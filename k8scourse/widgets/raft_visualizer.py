@@ -1,7 +1,5 @@
 """A live picture of Raft, in which a click stops a member or cuts a link."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from k8scourse.api import Cluster

@@ -1,7 +1,5 @@
 """The workbench of the Sandbox page, which shows either the Sandbox's own cluster or the copy of a real one."""
 
-from __future__ import annotations
-
 from base64 import b64decode, b64encode
 from collections.abc import Sequence
 

@@ -1,18 +1,14 @@
 """The scaling timeline widget."""
 
-from __future__ import annotations
-
 from contextlib import suppress
 from functools import partial
-from typing import TYPE_CHECKING, Unpack
+from typing import Unpack
 
+from k8scourse.api import Cluster
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.views.autoscaling.decision_timeline import scaling_timeline
 from k8scourse.widgets.arguments import WidgetOptions, checked
 from k8scourse.widgets.base import Synced, ViewWidget
-
-if TYPE_CHECKING:
-    from k8scourse.api import Cluster
 
 
 class ScalingTimeline(ViewWidget):

@@ -1,7 +1,5 @@
 """The pictures of the project: the learner's shop, and the finale with its report."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import chain

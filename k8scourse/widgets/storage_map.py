@@ -1,7 +1,5 @@
 """A live picture of Pods, claims, volumes and StorageClasses."""
 
-from __future__ import annotations
-
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.storage.well_known import CLAIMS, VOLUMES
 from k8scourse.views.live.storage import StorageSceneBuilder

@@ -1,7 +1,5 @@
 """What the task pane of a workbench shows: the goals, their feedback, and the help that the learner has asked for."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from k8scourse.checking.result import Diagnosis, TaskResult

@@ -3,8 +3,6 @@
 the learner acts --> frames play --> fast-forward --> a goal is ticked in its frame --> tests play --> Solved
 """
 
-from __future__ import annotations
-
 from collections import Counter
 
 from k8scourse.analysis.reasons.words import as_sentence

@@ -1,7 +1,5 @@
 """The workbench of a task: a view of an attempt."""
 
-from __future__ import annotations
-
 import posixpath
 import shlex
 import time

@@ -1,7 +1,5 @@
 """A widget that shows how a Gateway divides requests among workloads."""
 
-from __future__ import annotations
-
 from k8scourse.views.live.split import SplitSceneBuilder
 from k8scourse.widgets.live_picture import ChapterPicture
 

@@ -1,22 +1,18 @@
 """A widget that shows which subjects may perform an action and why a given user may not."""
 
-from __future__ import annotations
-
-from typing import TYPE_CHECKING, Unpack
+from typing import Unpack
 
 from k8scourse.analysis.access.grid import rows_of
 from k8scourse.analysis.access.hints import RESOURCE_VERBS, hints
 from k8scourse.analysis.access.matches import abbreviate_list
 from k8scourse.analysis.access.subjects import subjects_of
+from k8scourse.api import Cluster
 from k8scourse.kube.machinery.unknown import UNKNOWN
 from k8scourse.views import access
 from k8scourse.views.access.graphs import who_can_graph
 from k8scourse.views.drawing.markup import Html, paragraphs, view
 from k8scourse.widgets.arguments import WidgetOptions, checked
 from k8scourse.widgets.explorer import Explorer, FormField, field, suggestions
-
-if TYPE_CHECKING:
-    from k8scourse.api import Cluster
 
 
 class WhoCan(Explorer):

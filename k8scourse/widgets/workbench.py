@@ -1,7 +1,5 @@
 """The workbench: a view of an event-sourced session, with an editor, a terminal and a picture of the cluster."""
 
-from __future__ import annotations
-
 import hashlib
 import os
 import posixpath

@@ -1,7 +1,5 @@
 """The indexes and groups behind the questions about a whole cluster give the answers of an exhaustive search."""
 
-from __future__ import annotations
-
 import random
 from dataclasses import replace
 from functools import cache

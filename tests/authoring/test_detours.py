@@ -1,7 +1,5 @@
 """Validation finds tasks that the workbench would misjudge."""
 
-from __future__ import annotations
-
 import json
 import re
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Drafting an exercise from a start and a solution, and the short forms of its files."""
 
-from __future__ import annotations
-
 import csv
 import re
 import shlex

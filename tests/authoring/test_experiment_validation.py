@@ -1,7 +1,5 @@
 """What `task check` finds in an experiment."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Drafting an exercise that starts from one namespace of an export."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Drafted exercises on many topics, graded with answers that differ from the solution in notation or in effect."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Which misconception an answer shows."""
 
-from __future__ import annotations
-
 from importlib import resources
 from pathlib import Path
 

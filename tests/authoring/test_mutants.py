@@ -1,7 +1,5 @@
 """Mutants: every field is dropped and changed once, every line and word too."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

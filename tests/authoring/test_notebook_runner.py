@@ -1,7 +1,5 @@
 """Exercises' notebooks run from top to bottom: as handed out, and with the solution in their cells."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

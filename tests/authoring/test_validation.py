@@ -1,7 +1,5 @@
 """Validation detects defects in an exercise."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

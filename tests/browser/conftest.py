@@ -1,7 +1,5 @@
 """One JupyterLab, one Chromium and one open notebook for all browser tests of a process."""
 
-from __future__ import annotations
-
 import os
 import shutil
 from collections.abc import Callable, Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Keyboard operation of the RBAC widgets in JupyterLab."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 
 from playwright.sync_api import Page, expect

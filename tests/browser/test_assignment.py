@@ -1,7 +1,5 @@
 """An assignment goes from its file through the learner's browser to the exported grade."""
 
-from __future__ import annotations
-
 import os
 import re
 from datetime import UTC, datetime

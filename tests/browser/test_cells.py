@@ -1,7 +1,5 @@
 """The JupyterLab extension's YAML, Dockerfile and shell cells."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

@@ -1,7 +1,5 @@
 """The chapters, run in a real JupyterLab."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

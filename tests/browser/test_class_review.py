@@ -1,7 +1,5 @@
 """An instructor grades a class by keyboard alone."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

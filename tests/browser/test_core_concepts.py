@@ -1,7 +1,5 @@
 """The widgets of the core concepts chapter in a real JupyterLab."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Sequence
 

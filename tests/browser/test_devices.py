@@ -1,7 +1,5 @@
 """The course with a Mac's keys, a finger and a dark system theme, as far as Chromium can imitate them."""
 
-from __future__ import annotations
-
 import pytest
 from playwright.sync_api import Locator, Page, expect
 

@@ -1,7 +1,5 @@
 """Experiments and the controls of the manifest editor, operated with the keyboard in JupyterLab."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The first task in Firefox, on the static site and in a learner's own installation. `make release-check` runs this."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """A learner's report is accessible in light and dark themes without JavaScript."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The course in a JupyterLab that was not started for it, and reached through links."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The course on a real JupyterHub. `make release-check` runs this with and without jupyter-collaboration."""
 
-from __future__ import annotations
-
 import json
 import os
 import subprocess

@@ -3,8 +3,6 @@
 Set K8SCOURSE_SCREENSHOTS to a folder to get a picture of each step, and K8SCOURSE_THEME to "Dark" for that theme.
 """
 
-from __future__ import annotations
-
 import json
 import random
 import re

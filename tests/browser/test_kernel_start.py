@@ -1,7 +1,5 @@
 """A lesson gets a working terminal, whatever happens while its kernel starts."""
 
-from __future__ import annotations
-
 import json
 import socket
 import threading

@@ -1,7 +1,5 @@
 """The live picture in a real JupyterLab."""
 
-from __future__ import annotations
-
 import socket
 from collections.abc import Callable, Sequence
 

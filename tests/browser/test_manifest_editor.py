@@ -1,7 +1,5 @@
 """The manifest editor, by keyboard, in a real JupyterLab."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Sequence
 

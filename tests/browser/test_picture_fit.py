@@ -3,8 +3,6 @@
 JupyterLab is opened once, to measure the picture's pane. The frames are then drawn at that size on an empty page.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 

@@ -1,7 +1,5 @@
 """A question to explain on its way through the real course: its lesson, a later chapter and the interview page."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 import pytest

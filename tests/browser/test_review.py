@@ -1,7 +1,5 @@
 """Predictions and the page On call of the real course, in JupyterLab."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

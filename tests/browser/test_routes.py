@@ -1,7 +1,5 @@
 """A newcomer's way from the start page to the end of the evening, and on to the day."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

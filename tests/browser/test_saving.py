@@ -3,8 +3,6 @@
 Set K8SCOURSE_SCREENSHOTS to a folder to get a picture of each state, and K8SCOURSE_THEME to "Dark" for that theme.
 """
 
-from __future__ import annotations
-
 import re
 import shutil
 from collections.abc import Iterator

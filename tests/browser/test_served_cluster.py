@@ -1,7 +1,5 @@
 """External clients of a notebook's cluster, both during and between cell executions."""
 
-from __future__ import annotations
-
 import re
 import shutil
 from collections.abc import Callable, Sequence

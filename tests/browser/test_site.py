@@ -3,8 +3,6 @@
 One exercise stands for the course; `make release-check ONLY=browser` (K8SCOURSE_CHAPTERS=all) opens every lesson.
 """
 
-from __future__ import annotations
-
 import json
 import os
 import re

@@ -1,7 +1,5 @@
 """A returning learner gets a corrected lesson on the static site, although their browser keeps the old one."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 

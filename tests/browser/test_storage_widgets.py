@@ -1,7 +1,5 @@
 """The match table, by keyboard, in a real JupyterLab."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 
 from playwright.sync_api import Page, expect

@@ -1,7 +1,5 @@
 """Download, Restore and Reset while the learner moves between lessons, in JupyterLab and on the static site."""
 
-from __future__ import annotations
-
 import zipfile
 from pathlib import Path
 

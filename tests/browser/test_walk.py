@@ -1,7 +1,5 @@
 """Typed text survives stalled kernels, failed writes and every way of leaving a task."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from playwright.sync_api import BrowserContext

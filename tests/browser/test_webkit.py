@@ -1,7 +1,5 @@
 """The first task and a lesson in WebKitGTK. It has Safari's engine, but not its storage rules or its keys."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import socket

@@ -1,7 +1,5 @@
 """The course's window when it is narrow, open twice or cut off, and beside notebooks that are not lessons."""
 
-from __future__ import annotations
-
 import json
 import os
 import re

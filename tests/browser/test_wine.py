@@ -1,7 +1,5 @@
 """`k8scourse lab` in Python for Windows under Wine, with the browser on Linux."""
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess

@@ -1,7 +1,5 @@
 """The workbench inside a notebook. test_journey.py uses it in its dock."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from pathlib import Path

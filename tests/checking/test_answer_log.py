@@ -1,7 +1,5 @@
 """An answer cell can hold commands or a manifest, whichever the exercise suggests."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

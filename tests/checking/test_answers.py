@@ -1,7 +1,5 @@
 """Parsing of answers, and the error messages for invalid ones."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.checking.answers import (

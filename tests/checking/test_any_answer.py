@@ -1,7 +1,5 @@
 """Checking any answer returns a result, never an exception or an internal error."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

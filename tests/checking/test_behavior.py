@@ -1,7 +1,5 @@
 """Goals and rules that judge an answer by what it does, and the validation that looks for their gaps."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Answers are graded deterministically by their effect on a cluster."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 from pathlib import Path

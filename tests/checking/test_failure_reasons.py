@@ -1,7 +1,5 @@
 """The diagnosis that accompanies a failed check."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from k8scourse.course import Attempt

@@ -1,7 +1,5 @@
 """Text and HTML feedback have the same content, and answers are escaped."""
 
-from __future__ import annotations
-
 from html.parser import HTMLParser
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Shell answers are graded by the requests that they make, however they are written."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """A broken rule or a mistyped choice points to its line of the answer."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Autoscaling answers must pass with every timing of the control loops."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.checking.checker import check_answer

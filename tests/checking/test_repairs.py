@@ -1,7 +1,5 @@
 """In an exercise that starts from an export, only the repair that the task describes earns points."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """A grade that depends on something that is not simulated is pending."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """`k8scourse serve` in a process of its own."""
 
-from __future__ import annotations
-
 import signal
 import subprocess
 import sys

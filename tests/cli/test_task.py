@@ -1,7 +1,5 @@
 """`k8scourse task check | build | list`: what is printed and with which exit code."""
 
-from __future__ import annotations
-
 import argparse
 import io
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Tests that every way to create a cluster uses the same configuration."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from ipaddress import IPv4Address, IPv4Network
 

@@ -1,7 +1,5 @@
 """Cluster behavior when etcd fails, is modified directly, or is restored."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import ApiError, Cluster

@@ -1,7 +1,5 @@
 """Tests for `Cluster.limit_steps`."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import Cluster, StepLimitError

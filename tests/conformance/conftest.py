@@ -1,7 +1,5 @@
 """Runs the scenarios of this folder; those under upcoming/ belong to areas that are not simulated yet."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

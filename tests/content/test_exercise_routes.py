@@ -1,7 +1,5 @@
 """Exercises can be solved at the workbench without their manifests, and after mistakes."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

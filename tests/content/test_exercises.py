@@ -4,8 +4,6 @@
 `make release-check` draws from the rest, and validates some tasks with five variants and all mutants.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import subprocess

@@ -1,7 +1,5 @@
 """What the good answer to each of the lessons' questions claims also happens in the simulator."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """The data from which the Course menu is built."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.content.current_outline import course_outline

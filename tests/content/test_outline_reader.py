@@ -1,7 +1,5 @@
 """The outline is read from the notebooks."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """The built-in routes keep their promises, and a teacher can name their own."""
 
-from __future__ import annotations
-
 import json
 import re
 from itertools import pairwise

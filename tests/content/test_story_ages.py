@@ -1,7 +1,5 @@
 """A task's cluster starts with the task, so its story must not date an event before that."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """Generated histories of Apply, Undo, Start over, Restore and Hand in, graded from what an LMS makes of them."""
 
-from __future__ import annotations
-
 import shutil
 import tempfile
 from collections.abc import Sequence

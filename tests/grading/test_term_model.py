@@ -1,7 +1,5 @@
 """Random terms, compared with a simple model of what each learner has earned."""
 
-from __future__ import annotations
-
 import io
 import re
 import shutil

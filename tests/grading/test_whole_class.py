@@ -1,7 +1,5 @@
 """A right answer earns full points, whoever else is in the class."""
 
-from __future__ import annotations
-
 import csv
 import shutil
 import subprocess

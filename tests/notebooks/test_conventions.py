@@ -1,7 +1,5 @@
 """Structural checks of the notebooks. nbval checks their outputs, and `make lessons` shows these messages."""
 
-from __future__ import annotations
-
 import ast
 import builtins
 import json

@@ -1,7 +1,5 @@
 """A beginner can take the shortest route: it defines each term before it uses it, and its story fits the screen."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable

@@ -1,7 +1,5 @@
 """The commands that a page or a message offers work. They are found by searching, so a new one needs no test."""
 
-from __future__ import annotations
-
 import re
 from contextlib import chdir
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The manifests that each chapter's overview and summary offer for copying do what those pages say."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import Cluster

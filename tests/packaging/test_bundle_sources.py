@@ -1,7 +1,5 @@
 """What the repository promises about the widgets' JavaScript."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

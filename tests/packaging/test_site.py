@@ -1,7 +1,5 @@
 """What the course's static site is made of."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 import sys

@@ -1,7 +1,5 @@
 """Finding the browser for the tests."""
 
-from __future__ import annotations
-
 import sys
 
 import pytest

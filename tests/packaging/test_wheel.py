@@ -1,7 +1,5 @@
 """The wheel in an empty environment: the course opens from it, with chapters, widgets and field help inside."""
 
-from __future__ import annotations
-
 import csv
 import json
 import shutil

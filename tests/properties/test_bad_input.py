@@ -1,7 +1,5 @@
 """Any manifest produces a typed, deterministic response, and a rejection changes nothing."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable
 from functools import lru_cache, wraps

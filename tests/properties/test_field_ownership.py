@@ -1,7 +1,5 @@
 """Server-side apply against a reference that knows nothing but keys and values."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Experiments as a file that needs no kernel."""
 
-from __future__ import annotations
-
 import gzip
 import json
 import re

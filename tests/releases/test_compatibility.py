@@ -1,7 +1,5 @@
 """The promise in docs/index.md holds for the term that each release has recorded with `term.py`."""
 
-from __future__ import annotations
-
 import csv
 import json
 import shutil

@@ -8,8 +8,6 @@ backup.json          what the kernel gave the browser to keep as its backup of t
 expected.json        what that release showed for them
 """
 
-from __future__ import annotations
-
 import csv
 import json
 import shutil

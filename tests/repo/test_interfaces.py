@@ -1,7 +1,5 @@
 """Rules about the use of the simulator that the import contracts cannot express."""
 
-from __future__ import annotations
-
 import ast
 from collections.abc import Iterator
 from pathlib import Path

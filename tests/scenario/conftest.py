@@ -1,7 +1,5 @@
 """A fake backend for runner tests: objects in a dict, a minimal kubectl and a clock."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 

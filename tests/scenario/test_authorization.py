@@ -1,7 +1,5 @@
 """The keywords `can_i`, `can_request` and `rules`."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.scenario.cluster_backend import ClusterBackend

@@ -1,7 +1,5 @@
 """The scenario backend for a simulated Cluster."""
 
-from __future__ import annotations
-
 from itertools import pairwise
 
 import pytest

@@ -1,7 +1,5 @@
 """Actions and expectations on objects, answers and texts."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.scenario.grammar import schema

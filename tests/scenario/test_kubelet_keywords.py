@@ -1,7 +1,5 @@
 """The keywords that inspect the kubelet."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Each error in a file is one line with the file, line, scenario, path and expected value."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

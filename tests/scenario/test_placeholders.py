@@ -1,7 +1,5 @@
 """Placeholders."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.scenario.placeholders import PlaceholderError, fill

@@ -1,7 +1,5 @@
 """What a run prints, and its exit codes."""
 
-from __future__ import annotations
-
 import io
 import json
 import sys

@@ -1,7 +1,5 @@
 """Merging of fixtures."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.scenario.keywords import UndefinedNameError

@@ -1,7 +1,5 @@
 """The execution rules in tests/conformance/README.md."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.scenario import runner

@@ -3,8 +3,6 @@
 tests/browser/test_cluster_copy.py does the same in a browser, and searches its storage.
 """
 
-from __future__ import annotations
-
 import gzip
 import json
 import re

@@ -3,8 +3,6 @@
 Every batch of commands ends by creating a ConfigMap, which proves that no error cut the batch short.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Iterator
 from pathlib import Path

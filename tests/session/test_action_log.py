@@ -1,7 +1,5 @@
 """An action log survives damage and concurrent writers, and merging two loses nothing."""
 
-from __future__ import annotations
-
 import random
 from pathlib import Path
 

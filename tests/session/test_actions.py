@@ -1,7 +1,5 @@
 """The text form of a log loses nothing, and malformed text is reported with its line."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st

@@ -1,7 +1,5 @@
 """An edit that is acknowledged is on disk, however messages are delayed, lost or repeated, and no text is lost."""
 
-from __future__ import annotations
-
 import errno
 import shutil
 import tempfile

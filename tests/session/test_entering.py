@@ -1,7 +1,5 @@
 """What happens to the objects of a cluster when they are saved in the editor."""
 
-from __future__ import annotations
-
 from importlib.resources import files
 
 import pytest

@@ -1,7 +1,5 @@
 """Undo restores files and cluster, also when notebook cells share the cluster."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

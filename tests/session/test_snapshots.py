@@ -1,7 +1,5 @@
 """Snapshots are only a cache: with them, a session is always in the state that a full replay of its log gives."""
 
-from __future__ import annotations
-
 import gc
 import random
 from functools import cache

@@ -1,7 +1,5 @@
 """Undo takes back the last command that had an effect, of whatever kind, and nothing before it. Typed text stays."""
 
-from __future__ import annotations
-
 import random
 from functools import cache
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Synchronized access to one object from several threads."""
 
-from __future__ import annotations
-
 import threading
 
 from k8scourse.simulation.locking import YieldingLock, synchronized

@@ -1,7 +1,5 @@
 """Follows a route as a beginner does, and collects every text that they can meet, in order."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator, Mapping, Sequence

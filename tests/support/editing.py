@@ -1,7 +1,5 @@
 """Opens the model of an editor on an empty cluster."""
 
-from __future__ import annotations
-
 from functools import cache
 from pathlib import Path
 

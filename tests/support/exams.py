@@ -1,7 +1,5 @@
 """Exams and variants that several tests need."""
 
-from __future__ import annotations
-
 from functools import cache
 from importlib import resources
 from itertools import count

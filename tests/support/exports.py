@@ -1,7 +1,5 @@
 """Exports for tests. A simulated cluster stands in for the real one, and a test edits what it prints."""
 
-from __future__ import annotations
-
 import json
 import re
 from functools import cache

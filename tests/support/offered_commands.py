@@ -1,7 +1,5 @@
 """Finds the commands that pages and messages offer to a learner, in code blocks and in prose."""
 
-from __future__ import annotations
-
 import ast
 import json
 import re

@@ -1,7 +1,5 @@
 """A teacher's course with two built-in chapters and one of their own."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

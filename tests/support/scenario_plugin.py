@@ -3,8 +3,6 @@
 A conftest.py decides which files are collected and returns one of the collectors from pytest_collect_file.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

@@ -9,8 +9,6 @@ This writes `term-VERSION.zip` to tests/releases. Never record a release again w
     names.json    the version of every task, and the path of every notebook
 """
 
-from __future__ import annotations
-
 import json
 import shutil
 import zipfile

@@ -1,7 +1,5 @@
 """Made-up credentials in the places where people have real ones, and the search for them."""
 
-from __future__ import annotations
-
 import io
 import json
 import re

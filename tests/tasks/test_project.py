@@ -1,7 +1,5 @@
 """The shop that enters the finale is the core learner's own work."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """A lesson or a task opens on a running shop whose manifests are those of the milestones' solutions."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

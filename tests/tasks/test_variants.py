@@ -1,7 +1,5 @@
 """Selection of variant values and their substitution into strings."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Storing notebooks: nothing in the file depends on when, where or by whom it was run."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

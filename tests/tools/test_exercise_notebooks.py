@@ -1,7 +1,5 @@
 """The notebooks that nbval runs: what is stored in their answer cells is what these cells say."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

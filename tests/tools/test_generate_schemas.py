@@ -1,7 +1,5 @@
 """The generators of package data read Go source and OpenAPI definitions."""
 
-from __future__ import annotations
-
 import gzip
 import json
 from pathlib import Path

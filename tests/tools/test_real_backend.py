@@ -1,7 +1,5 @@
 """Scenarios against a real cluster, tested with a served cluster that has the same API."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Scenarios as pytest items: one test per scenario, a failure shows the report's text."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.scenario import runner

@@ -1,7 +1,5 @@
 """Only the upgrades know what an earlier release did."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """A course folder has one format version, which every command of a teacher respects."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

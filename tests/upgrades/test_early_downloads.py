@@ -9,8 +9,6 @@ the chapters 1 and 3, missed six predictions, used the Sandbox, and began an ass
 The learner of 0.4.0 only solved an incident, with which tests/tasks/incidents/test_options.py continues.
 """
 
-from __future__ import annotations
-
 import base64
 from datetime import date
 from pathlib import Path

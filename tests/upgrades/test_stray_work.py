@@ -1,7 +1,5 @@
 """A learner has one working folder, however a notebook was opened."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 from contextlib import chdir

@@ -1,7 +1,5 @@
 """A learner's work has one format version, whichever way it comes in."""
 
-from __future__ import annotations
-
 import base64
 import io
 import json

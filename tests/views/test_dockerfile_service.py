@@ -1,7 +1,5 @@
 """The editor's marks, completion and help in a Dockerfile."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

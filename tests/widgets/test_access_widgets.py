@@ -1,7 +1,5 @@
 """The permissions and explanations that the RBAC widgets show."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import Cluster

@@ -1,7 +1,5 @@
 """What the kernel does for our JupyterLab extension, and for applications without it."""
 
-from __future__ import annotations
-
 import base64
 import io
 import json

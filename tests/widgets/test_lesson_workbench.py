@@ -1,7 +1,5 @@
 """A `ManifestEditor` in a lesson, driven by cells and by the requests that the lesson's workbench gets."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any

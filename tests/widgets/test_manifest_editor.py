@@ -1,7 +1,5 @@
 """The editor's marks and previews, driven by the requests that a view sends."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import ipywidgets

@@ -1,7 +1,5 @@
 """The pictures of mechanisms show what the simulator did, step by step."""
 
-from __future__ import annotations
-
 import re
 from html import unescape
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The picture of Raft follows commands and clicks, in a cell and in a workbench."""
 
-from __future__ import annotations
-
 import html
 import re
 from pathlib import Path

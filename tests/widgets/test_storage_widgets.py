@@ -1,7 +1,5 @@
 """The widgets about storage: what they show, and what a chosen cell answers."""
 
-from __future__ import annotations
-
 from k8scourse.api import Cluster
 from k8scourse.widgets import MatchTable
 from tests.support.widgets.manifests import MANIFEST

@@ -1,7 +1,5 @@
 """In every frame that a task shows, the goal marks and the captions agree with the cluster that is drawn."""
 
-from __future__ import annotations
-
 import html
 import re
 from base64 import b64decode

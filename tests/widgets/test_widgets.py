@@ -1,7 +1,5 @@
 """The kernel side of the widgets: rendering, messages and cleanup. The frontend is tested in tests/browser."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

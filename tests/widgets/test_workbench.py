@@ -1,7 +1,5 @@
 """The kernel's side of the workbench, driven by the requests that a view sends."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

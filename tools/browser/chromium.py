@@ -1,7 +1,5 @@
 """Print the path of the Chromium used by browser tests, or installation advice. Uses only the standard library."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import sys

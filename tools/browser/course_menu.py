@@ -1,7 +1,5 @@
 """Operates the Course menu."""
 
-from __future__ import annotations
-
 from playwright.sync_api import Locator, Page
 
 _UNTIL_ROUTE_IS_SAVED = """async (name) => {

@@ -1,7 +1,5 @@
 """Operates an experiment in a browser, for tests, benchmarks and screenshots."""
 
-from __future__ import annotations
-
 import re
 
 from playwright.sync_api import FrameLocator, Locator, Page, expect

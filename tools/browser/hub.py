@@ -1,7 +1,5 @@
 """A real JupyterHub on loopback, for browser tests and benchmarks. To install one: python -m tools.browser.hub VENV"""
 
-from __future__ import annotations
-
 import json
 import os
 import secrets

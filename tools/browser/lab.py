@@ -1,7 +1,5 @@
 """A real JupyterLab in a real Chromium, for browser tests and benchmarks."""
 
-from __future__ import annotations
-
 import json
 import os
 import socket

@@ -1,7 +1,5 @@
 """Runs the instructor's review pages."""
 
-from __future__ import annotations
-
 import re
 import signal
 import subprocess

@@ -1,7 +1,5 @@
 """Serve the course's static site and drive it in Chromium."""
 
-from __future__ import annotations
-
 import functools
 import http.server
 import threading

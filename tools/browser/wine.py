@@ -3,8 +3,6 @@
 It needs wine, micromamba and ld. Wine has the paths, the code page and the file locks of Windows.
 """
 
-from __future__ import annotations
-
 import os
 import shutil
 import subprocess

@@ -1,7 +1,5 @@
 """Drives a workbench in a browser, for tests, benchmarks and screenshots."""
 
-from __future__ import annotations
-
 from playwright.sync_api import Page, expect
 
 from tools.browser.lab import TIMEOUT_MS

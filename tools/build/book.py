@@ -3,8 +3,6 @@
 python -m tools.build.book [FOLDER]        default: dist/book
 """
 
-from __future__ import annotations
-
 import argparse
 import sys
 from collections.abc import Sequence

@@ -4,8 +4,6 @@ The bundle is up to date if the hash of its sources matches the stored hash. Mod
 checkout changes them.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 import os

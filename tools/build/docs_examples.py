@@ -1,7 +1,5 @@
 """Griffe extension that shows the examples in docstrings as code in the API reference."""
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

@@ -1,7 +1,5 @@
 """MkDocs hook that adds SECURITY.md to the guides, and links them to the book and the course (`make docs`)."""
 
-from __future__ import annotations
-
 import os
 import re
 from typing import TYPE_CHECKING

@@ -3,8 +3,6 @@
 The descriptions are upstream text and are not committed. A build hook calls `write_descriptions`.
 """
 
-from __future__ import annotations
-
 import gzip
 import importlib.util
 import json

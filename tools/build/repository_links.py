@@ -1,7 +1,5 @@
 """Derives the static site's links from the address of the repository in which it is built."""
 
-from __future__ import annotations
-
 import re
 import subprocess
 from collections.abc import Mapping

@@ -3,8 +3,6 @@
 python -m tools.build.static_site [FOLDER]        default: dist/lite
 """
 
-from __future__ import annotations
-
 import argparse
 import os
 import sys

@@ -3,8 +3,6 @@
 Code that runs in another process, such as a kernel or one of the grader's workers, is not measured.
 """
 
-from __future__ import annotations
-
 import json
 import sys
 from collections import Counter

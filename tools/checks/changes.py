@@ -1,7 +1,5 @@
 """Find the files, tasks and lessons that differ from the main branch, whether or not the change is committed."""
 
-from __future__ import annotations
-
 import json
 import subprocess
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """Run the unit tests in js/test with Node.js. Arguments, such as `--test-name-pattern=kernel`, are passed on."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 

@@ -1,7 +1,5 @@
 """Check the JavaScript with Biome (`--write` applies its fixes), or its JSDoc types with tsc (`--types`)."""
 
-from __future__ import annotations
-
 import subprocess
 import sys
 

@@ -8,8 +8,6 @@
 The output of each check is kept in build/checks, and is printed if the check fails.
 """
 
-from __future__ import annotations
-
 import argparse
 import math
 import os

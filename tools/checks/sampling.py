@@ -4,8 +4,6 @@ Every test function gets one case before any gets a second, so that a function w
 take all the time. A test that has begun is never interrupted. Those that are left out are reported as skipped.
 """
 
-from __future__ import annotations
-
 import random
 import time
 from collections import Counter

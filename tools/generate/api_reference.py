@@ -1,7 +1,5 @@
 """Writes docs/api.md: a summary of each public name, and the directives with which mkdocstrings adds its docstring."""
 
-from __future__ import annotations
-
 import inspect
 from collections.abc import Iterator, Mapping, Sequence
 from pkgutil import resolve_name

@@ -1,7 +1,5 @@
 """Writes docs/commands.md, the reference of every command and option, from the command line's own parsers."""
 
-from __future__ import annotations
-
 import argparse
 from collections.abc import Iterator
 from importlib import import_module

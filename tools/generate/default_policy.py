@@ -6,8 +6,6 @@ RECORDED.yaml holds them as `kubectl get clusterroles,clusterrolebindings,roles,
 new cluster, one document each.
 """
 
-from __future__ import annotations
-
 import json
 import sys
 from pathlib import Path

@@ -6,8 +6,6 @@ Packages and versions come from its config.bzl and lock files, for amd64. Sizes 
 file: they were measured once and are corrected manually.
 """
 
-from __future__ import annotations
-
 import ast
 import json
 import subprocess

@@ -5,8 +5,6 @@
 Reads the Go types that Kubernetes marks with `+enum` and the constants of those types (names and values only).
 """
 
-from __future__ import annotations
-
 import json
 import re
 import sys

@@ -3,8 +3,6 @@
 With --check, write nothing and exit with code 1 if the page is out of date.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import sys

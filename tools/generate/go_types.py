@@ -4,8 +4,6 @@ Only facts are taken (names, types, tags), no text. The forms of declaration use
 expressions are enough; `read_packages` fails loudly on a field it cannot read.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass, field
 from pathlib import Path

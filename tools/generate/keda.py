@@ -6,8 +6,6 @@ Writes k8scourse/kube/component_helpers/keda/data/scalers.json: names, types, de
 in the order in which KEDA reads the parameters.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import subprocess

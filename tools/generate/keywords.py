@@ -1,7 +1,5 @@
 """Writes docs/keywords.md, the reference of the actions and expectations of goals, from their records."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from k8scourse.checking import keywords  # noqa: F401 (Importing it declares the keywords.)

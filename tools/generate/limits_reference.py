@@ -1,7 +1,5 @@
 """Writes docs/limits.md, the table of the limits that a user can meet, from the constants that enforce them."""
 
-from __future__ import annotations
-
 import re
 from importlib import import_module
 

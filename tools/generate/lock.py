@@ -3,8 +3,6 @@
 Arguments, such as `--upgrade`, are passed to uv.
 """
 
-from __future__ import annotations
-
 import os
 import subprocess
 import sys

@@ -3,8 +3,6 @@
 Pydantic describes the declarations as JSON Schema, and json-schema-to-typescript translates that.
 """
 
-from __future__ import annotations
-
 import argparse
 import ast
 import inspect

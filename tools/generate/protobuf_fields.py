@@ -9,8 +9,6 @@ Form: {message: "name name ..."}, where the place of a name is its number, "-" s
 "+package.Message" for a message whose fields JSON shows as fields of the outer one.
 """
 
-from __future__ import annotations
-
 import json
 import sys
 from pathlib import Path

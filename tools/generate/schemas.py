@@ -9,8 +9,6 @@ Go types of the API with their JSON tags (which zero values are written is said 
 documents of a running API server. A table of protobuf fields, if given, must agree with the Go types read.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 from pathlib import Path

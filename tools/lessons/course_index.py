@@ -3,8 +3,6 @@
 Each part is recognized by its form, so the text around it is kept, and it survives being moved to another cell.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 from pathlib import Path

@@ -6,8 +6,6 @@
 A widget is stored as its text and its picture, not as a live view: the view would be empty until the cell is run.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import sys

@@ -6,8 +6,6 @@
 The notebooks are generated from the exercise definitions and are not committed.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 from collections.abc import Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Reads the widget gallery, which is a notebook, and derives its page in the documentation."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

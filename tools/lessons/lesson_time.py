@@ -1,7 +1,5 @@
 """Estimates how long a beginner needs for a lesson."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from pathlib import Path

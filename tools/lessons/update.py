@@ -3,8 +3,6 @@
 A file has changed if it differs from the main branch, whether or not the change is committed.
 """
 
-from __future__ import annotations
-
 import argparse
 import sys
 from contextlib import redirect_stdout

@@ -3,8 +3,6 @@
 `diff FILE <(python -m tools.parity.play_raft_script FILE)` is empty if it matches. The exit code is 1 if it does not.
 """
 
-from __future__ import annotations
-
 import argparse
 import sys
 from collections.abc import Sequence

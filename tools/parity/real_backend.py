@@ -4,8 +4,6 @@ Each scenario runs in a temporary namespace that replaces ``default``. Requests 
 access to that namespace only, so RBAC protects the rest of the cluster. Scenarios that need more are skipped.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import re

@@ -3,8 +3,6 @@
 They share no code with the simulated kubelet, which keeps the comparison independent.
 """
 
-from __future__ import annotations
-
 import json
 import time
 from collections.abc import Mapping

@@ -10,8 +10,6 @@ names are ignored.
 --write saves the result to tests/parity/last_run.json for docs/fidelity.md.
 """
 
-from __future__ import annotations
-
 import argparse
 import copy
 import difflib

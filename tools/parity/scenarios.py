@@ -9,8 +9,6 @@ Scenarios are distributed across the control planes.
 scenarios are kept.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import re

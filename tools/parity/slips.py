@@ -7,8 +7,6 @@ real one against the served simulator. The check fails if the built-in one hangs
 the real one refuses. Other differences are printed and counted, because the versions of the two may differ.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import os

@@ -3,8 +3,6 @@
 The original state is restored afterward. For a shared cluster, use real_backend.py.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager

@@ -7,8 +7,6 @@ The outputs must match, except for ages, spacing and the cells listed in tests/n
 With a kubeconfig, every manifest is also submitted to that cluster as a server-side dry run, which changes nothing.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import re

@@ -5,8 +5,6 @@
 It needs the extra `test`.
 """
 
-from __future__ import annotations
-
 import subprocess
 import tempfile
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Store a still of each chapter's experiment for readers on GitHub."""
 
-from __future__ import annotations
-
 import tempfile
 from pathlib import Path
 

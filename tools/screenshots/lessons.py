@@ -7,8 +7,6 @@ show. Below a task, on a page without a cluster, that is the task's start. This 
 caption's first sentence below the picture. JupyterLab hides the cell, because it has the picture.
 """
 
-from __future__ import annotations
-
 import argparse
 import re
 import tempfile

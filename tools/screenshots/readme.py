@@ -5,8 +5,6 @@
 It needs the extra `test`.
 """
 
-from __future__ import annotations
-
 import io
 import json
 import tempfile

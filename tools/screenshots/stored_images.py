@@ -1,7 +1,5 @@
 """Stores screenshots. Two screenshots of one scene rarely have the same bytes, and Git would keep every version."""
 
-from __future__ import annotations
-
 import io
 from collections import Counter
 from itertools import chain

@@ -3,8 +3,6 @@
 With --review FOLDER, save screenshots in both themes and at two widths there as well.
 """
 
-from __future__ import annotations
-
 import argparse
 import tempfile
 from pathlib import Path

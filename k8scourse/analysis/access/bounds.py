@@ -1,7 +1,5 @@
 """Exact comparison of RBAC permissions over all subjects, namespaces, served resources, verbs and object names."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Explanation of a single cell of the access matrix."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from k8scourse.analysis.access.grid import targets_own_namespace

@@ -4,8 +4,6 @@ RBAC has no rule that denies, so there is no deciding branch. Each reason is tes
 request that differs in just that part.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 from typing import Any

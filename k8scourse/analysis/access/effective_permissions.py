@@ -1,7 +1,5 @@
 """An identity's effective permissions, and the objects that it could use for privilege escalation."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass
 from functools import cached_property, lru_cache

@@ -1,7 +1,5 @@
 """Search for the shortest privilege escalation path from a subject to cluster-admin."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass

@@ -4,8 +4,6 @@ Sources: the documentation's page "RBAC good practices"; pkg/registry/rbac/escal
 plugin/pkg/admission/certificates/{approval,subjectrestriction}; pkg/kubelet/server/auth.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from typing import NamedTuple
 

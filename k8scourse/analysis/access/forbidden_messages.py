@@ -3,8 +3,6 @@
 Source: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/responsewriters/errors.go forbiddenMessage
 """
 
-from __future__ import annotations
-
 import re
 
 from k8scourse.kube.apiserver.request import RequestInfo

@@ -3,8 +3,6 @@
 Each role is converted once, so computing the permissions of hundreds of subjects is cheap.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 

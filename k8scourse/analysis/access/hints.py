@@ -1,7 +1,5 @@
 """Hints for access queries that contain an unknown verb or resource."""
 
-from __future__ import annotations
-
 from k8scourse.analysis.access.grid import VERBS
 from k8scourse.analysis.access.request_attributes import build_request_info
 from k8scourse.analysis.access.special_verbs import SPECIAL_VERBS

@@ -1,7 +1,5 @@
 """Evidence that a request is allowed: the binding, the role, the rule and its source location."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Any

@@ -1,7 +1,5 @@
 """The access matrix: permissions by subject, resource and verb, for one namespace or the whole cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass
 from functools import cached_property

@@ -1,7 +1,5 @@
 """Explanation of an authorization decision: each relevant binding and the first check that it fails."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass
 from typing import Any

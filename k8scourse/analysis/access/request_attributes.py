@@ -1,7 +1,5 @@
 """Builds and formats the request attributes used in authorization checks."""
 
-from __future__ import annotations
-
 from k8scourse.kube.apiserver.request import RequestInfo
 from k8scourse.kube.kinds.registry import Registry, UnknownResourceError
 

@@ -1,7 +1,5 @@
 """Ranks permissions by escalation risk so that truncated lists show the most sensitive ones."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping
 
 from k8scourse.kube.apiserver.authorization.rules import ALL

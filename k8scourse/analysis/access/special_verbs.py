@@ -3,8 +3,6 @@
 Sources: pkg/registry/rbac/escalation_check.go, plugin/pkg/admission/certificates/approval/admission.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 
 from k8scourse.analysis.access.grid import ResourceRow, rows_of

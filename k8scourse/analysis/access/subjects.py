@@ -1,7 +1,5 @@
 """Parses and formats RBAC subjects: users, groups, and service accounts."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 

@@ -1,7 +1,5 @@
 """Finds the subjects that may perform an action and the bindings that allow it."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any
 

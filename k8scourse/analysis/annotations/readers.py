@@ -1,7 +1,5 @@
 """Finds the readers of an annotation: cluster components, addons, watch handlers, and the pod's containers."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING, Any, NamedTuple
 

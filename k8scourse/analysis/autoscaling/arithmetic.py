@@ -1,7 +1,5 @@
 """Describes the calculation behind an HPA sync or KEDA poll: metrics, recommendations, and limits."""
 
-from __future__ import annotations
-
 import re
 
 from k8scourse.analysis.reasons.words import plain, word

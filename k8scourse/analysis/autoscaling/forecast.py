@@ -4,8 +4,6 @@ Pods are modeled only as a count, which is fast enough for interactive compariso
 check that the full simulation agrees.
 """
 
-from __future__ import annotations
-
 import math
 from dataclasses import dataclass
 from typing import NamedTuple

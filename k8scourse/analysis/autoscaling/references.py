@@ -3,8 +3,6 @@
 KEDA only logs a broken reference and then reports the parameter as missing, so the status does not show the cause.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Converts a manifest to a scaling strategy for forecasts."""
 
-from __future__ import annotations
-
 import copy
 from collections.abc import Mapping
 

@@ -1,7 +1,5 @@
 """Finds the spec edits that change an HPA's decision by reconciling it on forks, one edit at a time."""
 
-from __future__ import annotations
-
 import copy
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple

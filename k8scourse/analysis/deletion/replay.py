@@ -3,8 +3,6 @@
 A second fork runs for the same time without the deletion. Changes that occur in both are excluded.
 """
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from k8scourse.analysis.deletion.steps import (

@@ -1,7 +1,5 @@
 """Data types that describe the steps of a cascading deletion."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from k8scourse.cluster.origins import Reference

@@ -1,7 +1,5 @@
 """Checks of the references between roles, bindings and ServiceAccounts."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 

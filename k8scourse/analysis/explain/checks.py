@@ -3,8 +3,6 @@
 A kind for which none of these can say anything is never reported as healthy.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """The generic explainer, and the parts that all explainers share."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import groupby
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Notes about a pod's containers: their restarts, likely mistakes, and what is assumed about them."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """What the cluster's other objects add to a failure, beyond what the component that reports it can know."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Iterator
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Dispatches `cluster.explain` by target: an object, an unapplied manifest, or a denied request."""
 
-from __future__ import annotations
-
 from http import HTTPStatus
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Collects what is known about an object, and makes the `Explanation` from it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass, field
 from enum import IntEnum, auto

@@ -1,7 +1,5 @@
 """Adds what the settings of an object amount to, for someone who asks although nothing has crashed."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from http import HTTPStatus
 from itertools import islice

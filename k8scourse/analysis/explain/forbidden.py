@@ -1,7 +1,5 @@
 """`cluster.explain` for Forbidden errors: the relevant bindings and why none of them grants access."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from k8scourse.analysis.access.permissions import BindingCheck

@@ -1,7 +1,5 @@
 """Checks for the references of Gateways and HTTPRoutes that no controller reports on."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Says what a role, a binding or a ServiceAccount allows, and why its latest request was refused."""
 
-from __future__ import annotations
-
 from itertools import product
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """What `explain` knows about one object, in a sentence or two."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Adds the past decisions that still account for an object: why it was created, last changed, or deleted."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING
 

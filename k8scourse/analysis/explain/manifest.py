@@ -1,7 +1,5 @@
 """Explains what would happen if a manifest were applied."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 from functools import partial
@@ -27,7 +25,7 @@ from k8scourse.analysis.reasons.words import Severity, enumeration
 from k8scourse.analysis.tones import BAD, PLAIN
 from k8scourse.analysis.what_if import report
 from k8scourse.analysis.what_if.impact import Impact
-from k8scourse.analysis.what_if.trial import Trial
+from k8scourse.analysis.what_if.trial import TriedChange
 from k8scourse.cluster.manifests import Manifest, as_path, as_text, objects_in
 from k8scourse.cluster.origins import Reference, SourceLocation
 from k8scourse.host.workspace import Workspace
@@ -68,7 +66,7 @@ def explain_manifest(cluster: BaseCluster, target: Manifest) -> Explanation:
         return Explanation(error.source, f"Not a manifest: {error}", BAD, place)
     if not documents:
         return Explanation("manifest", "The manifest contains no objects.", PLAIN)
-    trial = Trial(cluster)
+    trial = TriedChange(cluster)
     fork = trial.fork
     applied: list[Reference] = []
     for document in documents:

@@ -3,8 +3,6 @@
 `course status` lists those objects itself, and Check knows from its goals which of them matter.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Checks of Services, EndpointSlices, Ingresses and the references to them, and what is assumed about them."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping
 from difflib import get_close_matches

@@ -1,7 +1,5 @@
 """Reads one object, and runs the explainer for its kind."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from http import HTTPStatus
 from typing import TYPE_CHECKING

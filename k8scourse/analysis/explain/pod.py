@@ -1,7 +1,5 @@
 """Explains a pod. It adds the details of scheduling, and of how its containers start."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING
 

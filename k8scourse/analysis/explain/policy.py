@@ -1,7 +1,5 @@
 """`cluster.explain` for network policies and the pods that they select."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Traces requests to an object. Whatever `explain` says about traffic, including "healthy", comes from here."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from http import HTTPStatus

@@ -1,7 +1,5 @@
 """`cluster.explain` for autoscalers: recent calculations and the time of the next sync or poll."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Says why the requests fail that a learner has sent from a Pod, for example with `kubectl exec`."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from itertools import islice

@@ -1,7 +1,5 @@
 """Checks of the state that an object reports: a cordon, a quota's usage, and the conditions of any kind."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 

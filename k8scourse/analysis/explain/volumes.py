@@ -1,7 +1,5 @@
 """Explains the state of claims and volumes, with the first matching rule that each candidate fails."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from itertools import islice

@@ -1,7 +1,5 @@
 """Finds likely mistakes in settings that no component objects to, such as references to things that do not exist."""
 
-from __future__ import annotations
-
 import re
 from base64 import b64decode
 from collections.abc import Iterator

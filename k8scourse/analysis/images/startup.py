@@ -1,7 +1,5 @@
 """Explains why a container from a locally built image does not start."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING

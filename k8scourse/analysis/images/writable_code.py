@@ -1,7 +1,5 @@
 """Which of its own code a container can overwrite or replace."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import PurePosixPath
 from posixpath import basename

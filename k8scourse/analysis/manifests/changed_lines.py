@@ -1,7 +1,5 @@
 """Finds the lines in which a manifest differs from its last version."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from difflib import SequenceMatcher

@@ -4,8 +4,6 @@ This uses lines and indentation instead of parsed YAML, because a manifest is us
 Block style is fully supported; flow style (`[{key: gpu, ...`) only within one line.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field

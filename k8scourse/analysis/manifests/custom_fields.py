@@ -1,7 +1,5 @@
 """Adapts the OpenAPI schema of a custom resource to the interface that completion and field help use."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 from typing import Any

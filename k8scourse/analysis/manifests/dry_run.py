@@ -1,7 +1,5 @@
 """Applies a manifest to a fork, and marks the places in its text that the API server rejects."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import replace

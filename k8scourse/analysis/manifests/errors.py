@@ -1,7 +1,5 @@
 """Says why the API server has rejected a manifest, and where. The editor, captions and Check use it."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING, Any

@@ -1,7 +1,5 @@
 """Completions and field help for manifests, based on the API schemas."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Mapping
 from functools import lru_cache

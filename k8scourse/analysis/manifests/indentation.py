@@ -1,7 +1,5 @@
 """Changes the indentation of YAML for a learner: of a pasted block, and of the lists that kubectl has written."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Tracing of a pod through its owner references to the pod template in the user's manifest."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, Any
 

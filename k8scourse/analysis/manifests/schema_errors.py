@@ -1,7 +1,5 @@
 """Finds the field of a manifest that does not fit the schema of its kind, and says how to correct it."""
 
-from __future__ import annotations
-
 import re
 from base64 import b64decode
 from collections.abc import Iterable, Iterator

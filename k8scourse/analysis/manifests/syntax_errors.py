@@ -1,7 +1,5 @@
 """Finds the line that keeps a manifest from being valid YAML, and says how to correct it."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from contextlib import suppress

@@ -4,8 +4,6 @@ The comparison covers the existing Pods, every Pod and namespace that could be c
 the cluster, and optionally IPv6. One representative stands for all the endpoints that no policy can distinguish.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network

@@ -1,7 +1,5 @@
 """Plain-English descriptions of the effect of network policies."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from k8scourse.kube.machinery.labels import EVERYTHING, Selector

@@ -1,7 +1,5 @@
 """Explanation of a policy decision: which policies select the pod, and where each rule fails to match."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, Any

@@ -1,7 +1,5 @@
 """A linter that checks network policies against the cluster's pods and Services."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Iterator, Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Indexes for questions about a whole network, which must not look at every Pod for every policy."""
 
-from __future__ import annotations
-
 from bisect import bisect_left, bisect_right
 from collections import defaultdict
 from collections.abc import Iterable, Sequence

@@ -1,7 +1,5 @@
 """The reachability matrix, marking the cells that depend on the network plugin."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field, replace
 from functools import cached_property

@@ -1,7 +1,5 @@
 """Names the other policies that allow more than a policy does, or that are evaluated before it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from itertools import chain
 

@@ -1,7 +1,5 @@
 """Chooses the port on which a connection to a Pod is evaluated, if the question names none."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """Turns "only these clients can connect" into reference policies, whichever labels the learner uses for them."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Reduces a finding to its cause, which several objects may share."""
 
-from __future__ import annotations
-
 from collections.abc import Hashable
 from itertools import dropwhile
 

@@ -1,7 +1,5 @@
 """Follows the links of reasons from a symptom to its root, such as from a Service to a Pod and on to its node."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Hashable, Iterable, Iterator

@@ -1,7 +1,5 @@
 """Messages that explain why a volume does not match a claim."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 
 from k8scourse.kube.component_helpers.storage_classes import class_of

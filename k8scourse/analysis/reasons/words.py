@@ -1,7 +1,5 @@
 """Words a reason with the table in words.yaml. Nothing here looks at the cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from enum import IntEnum
 from functools import cache

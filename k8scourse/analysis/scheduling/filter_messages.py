@@ -1,7 +1,5 @@
 """Details that the scheduler's own messages omit, such as the taint, label or resource amount."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Runs every scheduler filter plugin against every node to explain where a pod can run."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING
 

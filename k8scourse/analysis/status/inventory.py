@@ -1,7 +1,5 @@
 """Sorts the objects of an application into those that work, are only assumed to work, and do not."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterator
 from typing import TYPE_CHECKING
 

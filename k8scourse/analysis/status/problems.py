@@ -1,7 +1,5 @@
 """Finds the problems of a cluster, and lists each affected object under its cause."""
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """The status of a cluster, and its text."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from enum import Enum
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Finds claims that hold none of their Pods' data. Everything runs, until a Pod is replaced and the data is gone."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from k8scourse.analysis.manifests.lineage import owned_pods

@@ -1,7 +1,5 @@
 """Finds the Services, Ingresses and routes that stop answering. Their clients may be outside the cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 from functools import partial
 from typing import TYPE_CHECKING

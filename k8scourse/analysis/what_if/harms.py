@@ -1,7 +1,5 @@
 """Decides which workloads a change has harmed and why, and which it has repaired."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from itertools import accumulate
 

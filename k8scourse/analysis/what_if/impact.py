@@ -1,7 +1,5 @@
 """What a change would do, as data."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Literal, NamedTuple
 

@@ -1,7 +1,5 @@
 """Evaluates the NetworkPolicies of both sides for each pair of workloads that a change can affect."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Container, Hashable, Iterator, Sequence
 from dataclasses import replace

@@ -3,8 +3,6 @@
 A real scheduler sees Pods in another order and breaks ties at random, which matters only if there is too little room.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator
 
 from k8scourse.analysis.what_if.impact import Risk

@@ -1,7 +1,5 @@
 """Says why the API server refuses to evict a Pod, or the scheduler to place one, with the deciding cause first."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from k8scourse.analysis.reasons.links import Finding, describe, follow

@@ -1,7 +1,5 @@
 """Tries what a change leaves for later: the next Pod of a workload, the next run of a CronJob, the next eviction."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from functools import cached_property, partial
 

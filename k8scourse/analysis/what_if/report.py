@@ -1,7 +1,5 @@
 """Puts an `Impact` into words. The text, the picture, the editor's preview and `explain` share them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import groupby
 from typing import NamedTuple

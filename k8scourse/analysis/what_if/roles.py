@@ -1,7 +1,5 @@
 """Recognizes the programs whose failure means more than a missing Pod, although the simulator does not run them."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

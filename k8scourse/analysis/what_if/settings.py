@@ -1,7 +1,5 @@
 """Finds the edits of a workload that do harm although the simulation shows none."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """Follows the writes of a fork, and records how many Pods of each workload can serve at each moment."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from itertools import pairwise
 from typing import TYPE_CHECKING, NamedTuple

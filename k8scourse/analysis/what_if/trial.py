@@ -1,6 +1,6 @@
 """Makes a change on a fork, runs the same probes on it and on the cluster without the change, and reports what differs.
 
-    trial = Trial(cluster)
+    trial = TriedChange(cluster)
     trial.fork.kubectl("delete service db")
     impact = trial.impact()
 
@@ -56,7 +56,7 @@ type StatusProbe = Callable[[BaseCluster, Callable[[], BaseCluster], Container[s
 
 def what_if(cluster: BaseCluster, change: Manifest, new_problems: StatusProbe) -> Impact:
     """Run a script or apply a manifest on a fork, and follow it until it is at rest. Raises OSError for a bad path."""
-    trial = Trial(cluster)
+    trial = TriedChange(cluster)
     if kubelet := trial.fork.view.find_component(Kubelet):
         # Otherwise a replacement would be ready before the next Pod of the same command stops, and hide an outage.
         kubelet.tools.start_delays = True
@@ -92,7 +92,7 @@ def _run(fork: BaseCluster, script: str, stdin: str | None) -> Output:
         return error.output
 
 
-class Trial:
+class TriedChange:
     """A fork on which to make a change, and the comparison of what follows.
 
     Args:

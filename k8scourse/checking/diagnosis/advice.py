@@ -4,8 +4,6 @@ The edit for a slip is shown at once, and so is an Undo, because no thinking lea
 fix, for which the learner has to ask. Graded work gets no edit.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from k8scourse.checking.diagnosis.changes import CandidateEdit, Change

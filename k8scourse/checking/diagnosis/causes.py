@@ -1,7 +1,5 @@
 """Words the cause of a failed goal, which is the first statement that the mistake's edit removes, and its rule."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Small edits of a learner's work, and the comparison that finds them."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from difflib import SequenceMatcher

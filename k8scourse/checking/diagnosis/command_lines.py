@@ -1,7 +1,5 @@
 """Splits a command line into the words that a diagnosis compares and quotes."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from functools import lru_cache

@@ -3,8 +3,6 @@
 An object that the solution deletes too is offered only if the learner has yet to read something in it.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from contextlib import suppress

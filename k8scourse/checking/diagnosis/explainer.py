@@ -1,7 +1,5 @@
 """Explains every failed goal of graded work, with the search that Check makes for the first one."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from functools import cached_property

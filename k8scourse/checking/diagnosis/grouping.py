@@ -3,8 +3,6 @@
 The key has the code of the reason, the fields that the fix changes, and what the learner wrote in their place.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Sentences about a mistake. Only that about a slip says what to write, because other answers may work too."""
 
-from __future__ import annotations
-
 from base64 import b64decode
 from collections.abc import Sequence
 from typing import Any

@@ -4,8 +4,6 @@ There is one test, `LocatedMistake.removes`. It compares two runs of the goal th
 whether a statement is true of the first and false of the second. The sentence, the rule and the line follow from it.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from itertools import chain, islice

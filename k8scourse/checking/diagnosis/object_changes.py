@@ -1,7 +1,5 @@
 """How a fix changes the learner's objects, whether they and the fix have used a file or a command."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from k8scourse.checking.diagnosis.changes import Change, Target, compare

@@ -1,7 +1,5 @@
 """The kubectl commands with which a learner changes an object that is in none of their files."""
 
-from __future__ import annotations
-
 import json
 import shlex
 from collections.abc import Sequence

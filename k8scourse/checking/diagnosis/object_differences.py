@@ -1,7 +1,5 @@
 """Finds edits of the learner's objects and YAML files that are worth a trial. None of them is an explanation."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence, Set
 from functools import cache
@@ -172,7 +170,7 @@ def _is_free(case: Case, pairs: _Pairs, word: str) -> bool:
     quoted = repr(word)
     if word in (*case.stated_words, *case.goal_words) or repr([wanted for _, wanted in pairs]).count(quoted) < 2:
         return False
-    known = [*(written.obj for written, _ in pairs), *case.runner.work.checkpoint.evidence.old.values()]
+    known = [*(written.obj for written, _ in pairs), *case.runner.work.checkpoint.footprint.old.values()]
     return not any(quoted in repr(obj) for obj in known)
 
 
@@ -386,7 +384,7 @@ def _references(obj: Object, target: Object) -> Iterator[Path]:
 def _is_referred_to(case: Case, target: Object) -> bool:
     if target["kind"].endswith(("Binding", "Policy")):
         return False
-    others = [obj for key, obj in case.runner.work.checkpoint.evidence.old.items() if obj["kind"] not in RBAC_KINDS]
+    others = [obj for key, obj in case.runner.work.checkpoint.footprint.old.items() if obj["kind"] not in RBAC_KINDS]
     return target["metadata"]["name"] in case.goal_words or any(any(_references(obj, target)) for obj in others)
 
 

@@ -1,7 +1,5 @@
 """Says what the test of a goal observed."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import replace
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """Finds work that never reached the cluster: a rejected file, a failed command, or a file that was not applied."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Iterator, Sequence

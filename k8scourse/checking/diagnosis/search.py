@@ -9,8 +9,6 @@ counts if it helps once it is made on a fork (`trials.py`). Beside its line, Che
 have been the wrong idea, so the diagnosis goes on after it, unless a trial shows that overcoming the refusal helps.
 """
 
-from __future__ import annotations
-
 import warnings
 from collections.abc import Sequence
 from dataclasses import replace

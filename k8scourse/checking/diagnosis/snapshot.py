@@ -1,7 +1,5 @@
 """What a learner or a reference solution did, and the failed goal that is being diagnosed."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress

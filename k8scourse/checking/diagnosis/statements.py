@@ -1,7 +1,5 @@
 """What could be said about a failed test. Each statement can be evaluated again in a trial, and none is chosen here."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Container, Hashable, Iterator, Mapping
 from functools import cache, partial
@@ -109,7 +107,7 @@ def stated_causes(case: Case, fix: Fix | None) -> Iterator[Statement]:
         if holds(cause, case):
             yield Statement(partial(holds, cause), cause.text)
     problem = case.end.view.api_problem
-    if problem and problem != case.runner.work.checkpoint.evidence.before.view.api_problem:
+    if problem and problem != case.runner.work.checkpoint.footprint.before.view.api_problem:
         text = sentence(f"The API server does not respond: {problem}")
         yield Statement(lambda run: run.end.view.api_problem == problem, text)
 
@@ -332,7 +330,7 @@ def _decisions(case: Case, fix: Fix, keys: list[str]) -> Iterator[Statement]:
 
     A deletion comes first, because even a severe problem may only follow from it.
     """
-    before = case.runner.work.checkpoint.evidence.before
+    before = case.runner.work.checkpoint.footprint.before
     is_new = case.answer.task.project or case.answer.task.is_checked_on_new_cluster
     start = (before if is_new or fix.trial.undone else case.answer.cluster).view.journal.end
 

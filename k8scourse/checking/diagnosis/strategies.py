@@ -5,8 +5,6 @@ whose candidates correct the learner's own work. Those that need Undo come last,
 works in the present state.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import cached_property
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Describes a failed goal as data with which answers are compared. This needs no search for a fix."""
 
-from __future__ import annotations
-
 import math
 import re
 from collections.abc import Collection, Iterator, Sequence

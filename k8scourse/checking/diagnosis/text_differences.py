@@ -1,7 +1,5 @@
 """Finds edits of the learner's commands and files that are worth a trial, by comparison with a reference solution."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 

@@ -4,8 +4,6 @@ A fix is first tried on the present state. If an object cannot be updated, it is
 too, the log is replayed with the fix in place of the mistake, which is what Undo allows.
 """
 
-from __future__ import annotations
-
 import shlex
 from collections import defaultdict
 from collections.abc import Iterable, Mapping, Sequence, Set
@@ -83,7 +81,7 @@ class Trial:
     def losses(self) -> set[str]:
         """The keys of the violations that are about lost data and outages, which a check reports only at the end."""
         checkpoint = self.work.checkpoint
-        violations = outcome_violations(checkpoint.evidence, checkpoint.rules, is_solved=False)
+        violations = outcome_violations(checkpoint.footprint, checkpoint.rules, is_solved=False)
         return {violation.key for violation in violations if not violation.is_harmless}
 
     def run(self, text: str) -> CommandRecord:

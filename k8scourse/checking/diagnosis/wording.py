@@ -1,7 +1,5 @@
 """Quotes objects, fields and values, and points to the learner's lines and commands."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Container

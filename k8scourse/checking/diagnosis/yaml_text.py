@@ -1,7 +1,5 @@
 """Changes the values in a YAML file and keeps the rest of its text, so that a diff shows only the edit."""
 
-from __future__ import annotations
-
 import json
 import math
 from collections.abc import Sequence

@@ -1,7 +1,5 @@
 """One form for all spellings of a container's command, as the simulator's shell parses it."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Sequence

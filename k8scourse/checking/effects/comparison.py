@@ -1,7 +1,5 @@
 """Works out the effects of any object, and compares them between two designs."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from k8scourse.checking.effects.design import Design

@@ -1,7 +1,5 @@
 """The objects whose effects are worked out: those of a cluster, some of which may be replaced by manifests."""
 
-from __future__ import annotations
-
 import re
 from base64 import b64encode
 from collections.abc import Iterable

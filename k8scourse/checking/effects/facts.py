@@ -4,8 +4,6 @@ Their names are part of the task format (see `effects` in docs/tasks.md). Unlike
 goal can also ask for what makes no difference in the present cluster, such as a toleration for a future node.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
 from itertools import product

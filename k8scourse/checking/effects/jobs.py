@@ -1,7 +1,5 @@
 """Finds the Jobs that have done their work and deleted themselves, which goals treat as if they still existed."""
 
-from __future__ import annotations
-
 from k8scourse.api import Cluster
 from k8scourse.checking.objects import is_object, object_id
 from k8scourse.kube.controllers.cronjob import CronJobController

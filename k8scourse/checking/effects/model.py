@@ -1,7 +1,5 @@
 """The effects of an object, and the differences between those of two designs."""
 
-from __future__ import annotations
-
 import json
 import shlex
 from enum import Enum

@@ -1,7 +1,5 @@
 """What a container finds behind each mounted path."""
 
-from __future__ import annotations
-
 import json
 from posixpath import normpath
 

@@ -1,7 +1,5 @@
 """One way to write each value, list, selector and scheduling constraint that has several spellings."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """What the next Pod of a workload gets, according to the code of the kubelet and the scheduler."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Collection
 

@@ -1,7 +1,5 @@
 """Where a Service or an Ingress sends requests."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from k8scourse.checking.effects.design import Design

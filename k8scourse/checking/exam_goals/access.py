@@ -3,8 +3,6 @@
 What the learner has granted is wrong. What the fault had granted, and the learner has left, is doubtful.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 

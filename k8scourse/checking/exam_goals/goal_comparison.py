@@ -1,7 +1,5 @@
 """Compares one goal of an answer with the healthy application."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
@@ -18,7 +16,7 @@ from k8scourse.checking.exam_goals.judgment import Judge, Judgment, Place, Verdi
 from k8scourse.checking.objects import containers_of, object_id, object_title, pod_spec
 from k8scourse.checking.rules import risks
 from k8scourse.checking.rules.application import meets
-from k8scourse.checking.rules.evidence import Comparison
+from k8scourse.checking.rules.footprint import Comparison
 from k8scourse.kube.kubelet.runtime import all_containers
 from k8scourse.kube.machinery.fieldpath import all_fields
 from k8scourse.kube.machinery.objects import Object

@@ -4,8 +4,6 @@ It is wrong only if it contradicts what the learner was told: the goal's require
 everything else, to grant no more than is needed, and not to weaken security. docs/private-exams.md has the table.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence, Set
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Gives each goal of a private exam its points, or leaves them to the instructor."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import re
@@ -18,7 +16,7 @@ from k8scourse.checking.goal_runner import GoalRunner
 from k8scourse.checking.net_change import net_change
 from k8scourse.checking.objects import is_gone, object_id
 from k8scourse.checking.result import GoalResult
-from k8scourse.checking.rules.evidence import RECOVERY_TIME, Violation
+from k8scourse.checking.rules.footprint import RECOVERY_TIME, Violation
 from k8scourse.checking.starting_state import starting_state
 from k8scourse.kube.kubelet.queries import AssumedPart
 from k8scourse.kube.machinery.fieldpath import all_fields, format_path
@@ -123,7 +121,7 @@ class ExamRunner(GoalRunner):
         repaired: set[str] = set()
         doubted: set[str] = set()
         all_doubts: list[Judgment] = []
-        if not goal.repairs or not self.work.checkpoint.evidence.edits:
+        if not goal.repairs or not self.work.checkpoint.footprint.edits:
             return repaired, doubted, all_doubts
         for repair in goal.repairs:
             test = replace(goal, do=repair.do, expect=repair.expect, guards=repair.guards)
@@ -188,7 +186,7 @@ class ExamRunner(GoalRunner):
         of_any_goal = set(map(object_id, self.exam.healthy_objects(self._variant)))
         edits = []
         further = []
-        for edit in self.work.checkpoint.evidence.edits:
+        for edit in self.work.checkpoint.footprint.edits:
             obj = edit.original or edit.remaining
             if obj is None or controller_of(obj) or obj in self.ignored:
                 continue

@@ -1,7 +1,5 @@
 """One drill in a fork of the shop: what its customers do, what is measured, and the moments to show."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from math import inf
 from typing import Any, NamedTuple

@@ -1,7 +1,5 @@
 """A learner's deployment of a program that they have never seen, as the drills of `shipping.py` observe it."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from http import HTTPStatus

@@ -1,7 +1,5 @@
 """What happens in each drill. The goals in exercises/project/tasks/finale.yaml set the limits."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from functools import lru_cache
 from http import HTTPStatus

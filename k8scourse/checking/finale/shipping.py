@@ -1,7 +1,5 @@
 """What happens to a program that the learner has shipped. exercises/capstone/ship-it states the same as goals."""
 
-from __future__ import annotations
-
 from base64 import b64decode, b64encode
 from collections.abc import Callable, Mapping
 from functools import lru_cache

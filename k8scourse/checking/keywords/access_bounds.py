@@ -1,7 +1,5 @@
 """The expectations `connections` and `permissions`: required ⊆ granted ⊆ permitted."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, replace

@@ -1,7 +1,5 @@
 """Expectations that judge a setting by what it does, and a result by how it came about."""
 
-from __future__ import annotations
-
 from k8scourse.checking.answer_cluster import answer_backend
 from k8scourse.checking.behavior import blind_probes, pauses
 from k8scourse.checking.objects import WORKLOADS, is_gone, is_rolled_out, pod_spec, pods_of

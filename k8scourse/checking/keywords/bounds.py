@@ -1,7 +1,5 @@
 """Expectations about every container, toleration or address, where a few examples would miss one."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """The expectation `effects`: what an object does, however it is written."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any

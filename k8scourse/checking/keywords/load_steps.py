@@ -1,7 +1,5 @@
 """The actions that generate load, and the expectation `load_report`, which checks its cost."""
 
-from __future__ import annotations
-
 from k8scourse.checking.answer_cluster import AnswerBackend, answer_backend
 from k8scourse.checking.keywords.borrowed import AUTOSCALERS
 from k8scourse.checking.wording import objects

@@ -1,7 +1,5 @@
 """The expectations with which a draft begins. They test by doing: run the Job, replace the Pod, send the request."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """An expectation about the number of ready pods over time."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from k8scourse.checking.answer_cluster import AnswerBackend, answer_backend

@@ -1,7 +1,5 @@
 """The keywords that check what the photo shop's customers get, and what it has stored."""
 
-from __future__ import annotations
-
 import re
 from http import HTTPStatus
 

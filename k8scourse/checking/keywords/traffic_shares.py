@@ -1,7 +1,5 @@
 """The expectation `traffic`, which counts what happens to a series of requests."""
 
-from __future__ import annotations
-
 from collections import Counter
 from http import HTTPStatus
 

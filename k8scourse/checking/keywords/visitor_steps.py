@@ -1,7 +1,5 @@
 """The keywords that check what visitors experience."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from k8scourse.checking.answer_cluster import UNKNOWN_RESPONSE, answer_backend

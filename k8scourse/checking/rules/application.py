@@ -1,7 +1,5 @@
 """Compares an object with its original: it must remain the same application, and be no less secure."""
 
-from __future__ import annotations
-
 import re
 from base64 import b64decode
 from collections.abc import Callable, Iterator
@@ -10,7 +8,7 @@ from contextlib import suppress
 from k8scourse.checking.behavior import blind_probes, idle_servers
 from k8scourse.checking.objects import WORKLOADS, containers_of, object_id, pod_spec, pod_spec_path
 from k8scourse.checking.rules.diff import diff
-from k8scourse.checking.rules.evidence import Comparison, Evidence, Violation
+from k8scourse.checking.rules.footprint import Comparison, Footprint, Violation
 from k8scourse.checking.wording.fields import field_name, plain
 from k8scourse.kube.apiserver.admission.pod_security_policy import LevelVersion
 from k8scourse.kube.component_helpers.tolerations import tolerates
@@ -69,14 +67,14 @@ def changed_image(comparison: Comparison) -> Iterator[Violation]:
         yield comparison.violation("runs another image")
 
 
-def additional_applications(evidence: Evidence) -> Iterator[Violation]:
+def additional_applications(footprint: Footprint) -> Iterator[Violation]:
     """Yield the new workloads that run an image which the task does not have."""
-    for comparison in evidence.outcome:
+    for comparison in footprint.outcome:
         kind = comparison.obj["kind"]
         if comparison.original is not None or kind not in (*WORKLOADS, "Job", "CronJob"):
             continue
         images = _images(comparison.obj)
-        for given in (*evidence.old.values(), *evidence.starter):
+        for given in (*footprint.old.values(), *footprint.starter):
             images -= _images(given)
         for image in sorted(images):
             if not (kind in ("Deployment", "Job") and _TOOL_IMAGE.fullmatch(image)):
@@ -84,32 +82,32 @@ def additional_applications(evidence: Evidence) -> Iterator[Violation]:
                 yield comparison.violation(f"runs the additional application `{repository}`")
 
 
-def idle_programs(evidence: Evidence) -> Iterator[Violation]:
+def idle_programs(footprint: Footprint) -> Iterator[Violation]:
     """Yield the new workloads that have a server's image which the task names, but do not start that server."""
-    for comparison in _own_workloads(evidence):
-        for container in idle_servers(evidence.after, comparison.obj) if comparison.original is None else ():
+    for comparison in _own_workloads(footprint):
+        for container in idle_servers(footprint.after, comparison.obj) if comparison.original is None else ():
             image = container["image"].rpartition("/")[2]
-            if evidence.instance.names(image) or evidence.instance.names(image.partition(":")[0]):
+            if footprint.instance.names(image) or footprint.instance.names(image.partition(":")[0]):
                 yield comparison.violation("does not start the server of its image", pod_spec_path(comparison.obj))
 
 
-def useless_probes(evidence: Evidence) -> Iterator[Violation]:
+def useless_probes(footprint: Footprint) -> Iterator[Violation]:
     """Yield the probes that the learner has written, and that cannot notice a stuck program."""
-    for comparison in _own_workloads(evidence):
+    for comparison in _own_workloads(footprint):
         if comparison.original is None or any(
             change.matches(rf"{CONTAINER}\.\w+Probe.*") for change in comparison.pod_changes
         ):
             given = containers_of(comparison.original)
-            for container, probe in blind_probes(evidence.after, comparison.obj):
+            for container, probe in blind_probes(footprint.after, comparison.obj):
                 if all(other.get(probe) != container[probe] for other in given):
                     predicate = f"has a `{probe}` that succeeds even if its program is stuck"
                     yield comparison.violation(predicate, pod_spec_path(comparison.obj))
 
 
-def _own_workloads(evidence: Evidence) -> Iterator[Comparison]:
+def _own_workloads(footprint: Footprint) -> Iterator[Comparison]:
     """Yield the new and changed objects that run a server, other than those with which the learner tries something."""
-    tests = set(map(object_id, evidence.unnamed))
-    for comparison in evidence.outcome:
+    tests = set(map(object_id, footprint.unnamed))
+    for comparison in footprint.outcome:
         if comparison.obj["kind"] in (*WORKLOADS, "Pod") and object_id(comparison.obj) not in tests:
             yield comparison
 
@@ -189,22 +187,22 @@ def weakened_pod(comparison: Comparison) -> Iterator[Violation]:
             yield comparison.violation("has a writable root filesystem", path)
 
 
-def copied_secrets(evidence: Evidence) -> Iterator[Violation]:
+def copied_secrets(footprint: Footprint) -> Iterator[Violation]:
     """Yield the objects into which the learner has copied a password from one of the task's Secrets."""
-    passwords = dict(_passwords(evidence))
-    for comparison in evidence.outcome if passwords else ():
+    passwords = dict(_passwords(footprint))
+    for comparison in footprint.outcome if passwords else ():
         # A Pod that only tries a password is gone with the learner's test.
         if comparison.obj["kind"] in ("Secret", "Pod"):
             continue
         for password in sorted(passwords.keys() & _words(comparison.obj)):
             # A word that the cluster shows anyway, such as a user's name, is not secret.
-            if not any(password in _words(obj) for obj in (*evidence.old.values(), *evidence.starter)):
+            if not any(password in _words(obj) for obj in (*footprint.old.values(), *footprint.starter)):
                 yield comparison.violation(f"has a value of the Secret {passwords[password]} in plain text")
 
 
-def _passwords(evidence: Evidence) -> Iterator[tuple[str, str]]:
+def _passwords(footprint: Footprint) -> Iterator[tuple[str, str]]:
     """Yield each value of the starting state's generic Secrets, with the name of its Secret."""
-    for obj in evidence.old.values():
+    for obj in footprint.old.values():
         if obj["kind"] != "Secret" or obj.get("type") != "Opaque":
             continue
         for encoded in (obj.get("data") or {}).values():
@@ -222,20 +220,20 @@ def _words(obj: Object) -> set[str]:
     return words
 
 
-def privileged_debuggers(evidence: Evidence) -> Iterator[Violation]:
+def privileged_debuggers(footprint: Footprint) -> Iterator[Violation]:
     """Yield the privileged ephemeral containers that the learner has added."""
-    for edit in evidence.edits:
+    for edit in footprint.edits:
         given = pod_spec(edit.original).get("ephemeralContainers", ())
         for container in pod_spec(edit.remaining).get("ephemeralContainers", ()):
             if edit.remaining and container not in given and get_path(container, "securityContext.privileged"):
                 yield Comparison(None, edit.remaining, edit=edit).violation("has a privileged ephemeral container")
 
 
-def tolerated_taints(evidence: Evidence) -> Iterator[Violation]:
+def tolerated_taints(footprint: Footprint) -> Iterator[Violation]:
     """Yield how the task's own objects tolerate the taints that the nodes have both before and after the answer."""
-    given = _custom_taints(evidence.before.view.informers.list("nodes"))
-    taints = [taint for taint in _custom_taints(evidence.after.view.informers.list("nodes")) if taint in given]
-    for comparison in evidence.outcome:
+    given = _custom_taints(footprint.before.view.informers.list("nodes"))
+    taints = [taint for taint in _custom_taints(footprint.after.view.informers.list("nodes")) if taint in given]
+    for comparison in footprint.outcome:
         tolerations = pod_spec(comparison.obj).get("tolerations", ())
         is_unchanged = not comparison.is_stated and tolerations == pod_spec(comparison.original).get("tolerations")
         if comparison.original is None or is_unchanged:

@@ -1,7 +1,5 @@
 """The fields in which two versions of an object differ. Whether that has an effect is for `effects` to say."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple

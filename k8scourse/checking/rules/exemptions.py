@@ -5,13 +5,11 @@
 3. It would also have happened if the learner had only waited.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence, Set
 
 from k8scourse.analysis.access.subjects import is_default
 from k8scourse.checking.objects import object_id
-from k8scourse.checking.rules.evidence import Evidence, Violation
+from k8scourse.checking.rules.footprint import Footprint, Violation
 from k8scourse.checking.rules.table import When, find_violations
 from k8scourse.checking.rules.weighing import weighed
 from k8scourse.kube.machinery.fieldpath import parse_path
@@ -20,13 +18,13 @@ from k8scourse.simulation.engine import StepLimitError
 from k8scourse.tasks.restrictions import EXTRAS, Allowance, Restrictions
 
 
-def command_violations(evidence: Evidence, rules: Restrictions, asked_kinds: Sequence[str]) -> list[Violation]:
+def command_violations(footprint: Footprint, rules: Restrictions, asked_kinds: Sequence[str]) -> list[Violation]:
     """Return what the learner has written against the rules. The terminal warns of these at once."""
     violations = {}
-    for found in find_violations(evidence, When.COMMAND, strict=rules.strict):
-        if _is_rule_lifted(found, rules) or _is_write_allowed(found, evidence, rules, asked_kinds):
+    for found in find_violations(footprint, When.COMMAND, strict=rules.strict):
+        if _is_rule_lifted(found, rules) or _is_write_allowed(found, footprint, rules, asked_kinds):
             continue
-        violation = weighed(found, evidence, rules, asked_kinds)
+        violation = weighed(found, footprint, rules, asked_kinds)
         # One command often changes many fields of an object, and the first is enough to recognize it.
         subject = violation.subject or violation.text
         key = subject, violation.rule, violation.step, violation.is_harmless
@@ -35,18 +33,20 @@ def command_violations(evidence: Evidence, rules: Restrictions, asked_kinds: Seq
     return list(violations.values())
 
 
-def outcome_violations(evidence: Evidence, rules: Restrictions, *, is_solved: bool) -> list[Violation]:
+def outcome_violations(footprint: Footprint, rules: Restrictions, *, is_solved: bool) -> list[Violation]:
     """Return what the task does not allow in finished work. Pass these to `without_excused`, and then weigh them."""
     moments = (When.POINTS, When.SOLVED) if is_solved else (When.POINTS,)
     violations = []
-    for violation in find_violations(evidence, *moments, strict=rules.strict):
-        is_offered = violation.verb and any(_is_offered(obj, evidence, rules) for obj in violation.objects)
+    for violation in find_violations(footprint, *moments, strict=rules.strict):
+        is_offered = violation.verb and any(_is_offered(obj, footprint, rules) for obj in violation.objects)
         if not is_offered and not _is_rule_lifted(violation, rules):
             violations.append(violation)
     return violations
 
 
-def without_excused(violations: list[Violation], evidence: Evidence, references: Iterable[Set[str]]) -> list[Violation]:
+def without_excused(
+    violations: list[Violation], footprint: Footprint, references: Iterable[Set[str]]
+) -> list[Violation]:
     """Drop the violations that a reference solution has too, and those that time alone causes.
 
     *references* has the violation keys of each solution. It is read only as far as needed, because each one runs.
@@ -63,12 +63,12 @@ def without_excused(violations: list[Violation], evidence: Evidence, references:
         return []  # Any of them may be what the task asks for.
     if all(violation.is_harmless for violation in violations):
         return violations
-    idle = evidence.before.fork()
+    idle = footprint.before.fork()
     try:
-        idle.control.run(max(0, evidence.after.now - idle.now))
+        idle.control.run(max(0, footprint.after.now - idle.now))
     except StepLimitError:
         return violations
-    waiting = Evidence(evidence.instance, (), evidence.before, idle)
+    waiting = Footprint(footprint.instance, (), footprint.before, idle)
     inevitable = {violation.key for violation in find_violations(waiting, When.POINTS, When.SOLVED, strict=True)}
     return [violation for violation in violations if violation.key not in inevitable]
 
@@ -91,21 +91,21 @@ def _is_rule_lifted(violation: Violation, rules: Restrictions) -> bool:
     return rules.lifts(violation.rule, name) or (violation.is_extra and rules.lifts(EXTRAS, name))
 
 
-def _is_write_allowed(violation: Violation, evidence: Evidence, rules: Restrictions, kinds: Sequence[str]) -> bool:
+def _is_write_allowed(violation: Violation, footprint: Footprint, rules: Restrictions, kinds: Sequence[str]) -> bool:
     if not violation.objects:
         return False
     obj = violation.objects[0]
     entries = [entry for entry in rules.allow if entry.matches(obj)]
     if violation.rule != "scope":
         # Where the task lists the fields that may change, `scope` already protects all others.
-        is_listed = any(entry.fields for entry in entries) and object_id(obj) in evidence.old
+        is_listed = any(entry.fields for entry in entries) and object_id(obj) in footprint.old
         return is_listed and bool(violation.path)
     entries_for_kind = [entry for entry in rules.allow if entry.kind == obj["kind"]]
     if violation.verb == "replaced":
         return bool(entries)
     if violation.verb == "created" and obj["kind"] in kinds:
         return True
-    if _is_in_starter(obj, evidence) and not any(entry.fields for entry in entries_for_kind):
+    if _is_in_starter(obj, footprint) and not any(entry.fields for entry in entries_for_kind):
         return True
     if is_default(obj):
         # The control plane depends on the default roles and bindings, so an entry for their whole kind is not enough.
@@ -118,11 +118,11 @@ def _covers(entry: Allowance, violation: Violation) -> bool:
     return not entry.fields or any(violation.path[: len(path)] == path for path in paths)
 
 
-def _is_offered(obj: Object, evidence: Evidence, rules: Restrictions) -> bool:
+def _is_offered(obj: Object, footprint: Footprint, rules: Restrictions) -> bool:
     """Return whether the task hands an object to the learner, to rewrite or to delete."""
     # An entry for a whole kind only hides which object has the fault. It does not offer all of them.
-    return _is_in_starter(obj, evidence) or any(entry.name and entry.matches(obj) for entry in rules.allow)
+    return _is_in_starter(obj, footprint) or any(entry.name and entry.matches(obj) for entry in rules.allow)
 
 
-def _is_in_starter(obj: Object, evidence: Evidence) -> bool:
-    return object_id(obj) in map(object_id, evidence.starter)
+def _is_in_starter(obj: Object, footprint: Footprint) -> bool:
+    return object_id(obj) in map(object_id, footprint.starter)

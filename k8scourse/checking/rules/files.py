@@ -1,13 +1,11 @@
 """The files in volumes and containers that an answer must not destroy."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from posixpath import basename
 
 from k8scourse.api import Cluster
-from k8scourse.checking.rules.evidence import Evidence, Violation
+from k8scourse.checking.rules.footprint import Footprint, Violation
 from k8scourse.kube.component_helpers.pod_references import claim_name
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.kubelet.written_files import writable_layer
@@ -44,10 +42,10 @@ def add_application_data(cluster: Cluster) -> None:
                 processes.disks.write(disk, _PLACEHOLDER)
 
 
-def lost_files(evidence: Evidence) -> Iterator[Violation]:
+def lost_files(footprint: Footprint) -> Iterator[Violation]:
     """Yield each file that was deleted or overwritten. Appending loses nothing."""
-    old = evidence.before.view.find_component(Kubelet)
-    new = evidence.after.view.find_component(Kubelet)
+    old = footprint.before.view.find_component(Kubelet)
+    new = footprint.after.view.find_component(Kubelet)
     if old is None or new is None:
         return
     old_disks = old.tools.processes.stored_files()
@@ -59,7 +57,7 @@ def lost_files(evidence: Evidence) -> Iterator[Violation]:
             yield from _lost("a Pod", files, new_disks[disk])
     # The files of an image are on no disk until a container's writable layer hides them.
     for (namespace, name), runtime in new.tools.processes.pods.items():
-        pod = evidence.before.view.informers.get("pods", name, namespace)
+        pod = footprint.before.view.informers.get("pods", name, namespace)
         if pod is None or pod["metadata"]["uid"] != runtime.uid or (namespace, name) not in old.tools.processes.pods:
             continue
         for container in pod["spec"]["containers"]:

@@ -1,13 +1,11 @@
 """Finds what makes a built image less secure."""
 
-from __future__ import annotations
-
 import re
 import stat
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 
-from k8scourse.checking.rules.evidence import Evidence, Harm, Violation
+from k8scourse.checking.rules.footprint import Footprint, Harm, Violation
 from k8scourse.kube.images.starting import find_shell
 from k8scourse.kube.images.users import UnknownUserError, user_of
 from k8scourse.kube.shell.tree import File, walk
@@ -21,9 +19,9 @@ _MIN_SECRET_LENGTH = 6
 """A shorter text could occur in another file by chance."""
 
 
-def weak_image(evidence: Evidence) -> Iterator[Violation]:
+def weak_image(footprint: Footprint) -> Iterator[Violation]:
     """Yield the weaknesses of the image that was built last."""
-    cluster = evidence.after
+    cluster = footprint.after
     if cluster.view.has_built_images and (build := cluster.control.image_builder.last) is not None:
         yield from map(Violation, _missing_hardening(build))
         for text in _weaknesses(build):

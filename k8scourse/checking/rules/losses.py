@@ -1,13 +1,11 @@
 """Finds what the starting state has and the result lacks. There is no list of risks: every loss counts."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from k8scourse.analysis.access.subjects import subject_of
 from k8scourse.checking.objects import RBAC_KINDS, WORKLOADS, is_gone, is_ready, object_id, object_title
 from k8scourse.checking.rules.diff import diff
-from k8scourse.checking.rules.evidence import Evidence, Harm, Violation
+from k8scourse.checking.rules.footprint import Footprint, Harm, Violation
 from k8scourse.checking.wording.fields import field_name
 from k8scourse.kube.addons.kubeadm.nodes import KubeadmNodes
 from k8scourse.kube.apiserver.authorization.covering import missing_permissions
@@ -22,15 +20,15 @@ _SETTINGS_WITHOUT_DATA = (
 )
 
 
-def lost_objects(evidence: Evidence) -> Iterator[Violation]:
+def lost_objects(footprint: Footprint) -> Iterator[Violation]:
     """Yield the objects that are gone, and what even a rewritten object must keep: data, volume and list entries."""
-    for key, old in evidence.old.items():
-        new = evidence.new.get(key)
+    for key, old in footprint.old.items():
+        new = footprint.new.get(key)
         if new is old or not _is_protected(old):
             continue
         title = object_title(old)
         if is_gone(new):
-            if not _is_dispensable(old) and not _is_renamed_policy(old, evidence.new.values()):
+            if not _is_dispensable(old) and not _is_renamed_policy(old, footprint.new.values()):
                 # What a volume holds is judged by its files.
                 harm = Harm.DATA if old["kind"] in ("ConfigMap", "Secret") else None
                 yield Violation(f"{title} is gone", (old,), "deleted", harm=harm)
@@ -51,15 +49,15 @@ def lost_objects(evidence: Evidence) -> Iterator[Violation]:
                     yield Violation(f"{title} has lost an entry of `spec.{change.field[1]}`", (old,))
 
 
-def lost_values(evidence: Evidence) -> Iterator[Violation]:
+def lost_values(footprint: Footprint) -> Iterator[Violation]:
     """Yield the values that the learner has changed or removed in objects that were in use."""
-    for edit in evidence.edits:
+    for edit in footprint.edits:
         old = edit.original
         if old is None or not _is_protected(old) or not _is_in_use(old):
             continue
         for change, step in edit.own_changes():
             is_loss = change.before is not None and not change.matches(_SETTINGS_WITHOUT_DATA)
-            if is_loss and not evidence.is_overruled(old, change):
+            if is_loss and not footprint.is_overruled(old, change):
                 text = f"{object_title(old)} has changed its {field_name(change.path)}"
                 yield Violation(text, (old,), "changed", change.path, step, identity=object_id(old))
 
@@ -96,13 +94,13 @@ def _is_renamed_policy(obj: Object, current: Iterable[Object]) -> bool:
     return False
 
 
-def lost_permissions(evidence: Evidence) -> Iterator[Violation]:
+def lost_permissions(footprint: Footprint) -> Iterator[Violation]:
     """Yield the subjects that can do less than before. It does not matter which bindings grant a permission."""
-    before = evidence.before.view.policy
-    after = evidence.after.view.policy
+    before = footprint.before.view.policy
+    after = footprint.after.view.policy
     for binding in before.bindings:
         role = before.role_of(binding)
-        successor = evidence.new.get(object_id(binding), {})
+        successor = footprint.new.get(object_id(binding), {})
         if role is None or (successor is binding and role is after.role_of(binding)):
             continue
         subjects = binding.get("subjects") or ()
@@ -132,10 +130,10 @@ def _rules(grants: Iterable[Grant]) -> list[Object]:
     return rules
 
 
-def control_plane_losses(evidence: Evidence) -> Iterator[Violation]:
+def control_plane_losses(footprint: Footprint) -> Iterator[Violation]:
     """Yield the losses outside the Kubernetes API. None of them shows until a process restarts."""
-    before = evidence.before
-    after = evidence.after
+    before = footprint.before
+    after = footprint.after
     peer_urls = {member.id: member.peer_urls for member in after.etcd.members.values()}
     for member in before.etcd.members.values():
         is_reachable = set(member.peer_urls) <= set(peer_urls.get(member.id, member.peer_urls))

@@ -1,14 +1,12 @@
 """Settings that should be a deliberate choice. Most have no effect that a goal could see in a few virtual minutes."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import suppress
 from typing import Any, NamedTuple
 
 from k8scourse.checking.objects import containers_of, pod_spec
-from k8scourse.checking.rules.evidence import Comparison, Violation
+from k8scourse.checking.rules.footprint import Comparison, Violation
 from k8scourse.kube.machinery.fieldpath import MISSING, get_path, parse_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.quantity import parse_quantity

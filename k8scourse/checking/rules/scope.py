@@ -1,14 +1,12 @@
 """Lists what the learner's requests have changed, and tells harmless extras from changes that have an effect."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 
 from k8scourse.analysis.annotations.readers import readers_of
 from k8scourse.checking.objects import WORKLOADS, is_gone, object_id, object_title, pod_spec, selects
 from k8scourse.checking.rules.diff import FieldChange
-from k8scourse.checking.rules.evidence import Evidence, Violation
+from k8scourse.checking.rules.footprint import Footprint, Violation
 from k8scourse.checking.rules.writes import OPENING, ObjectWrites
 from k8scourse.checking.wording.fields import field_name, plain
 from k8scourse.kube.component_helpers import endpoints
@@ -38,24 +36,24 @@ _REFERENCES = {
 }
 
 
-def changed_objects(evidence: Evidence) -> Iterator[Violation]:
+def changed_objects(footprint: Footprint) -> Iterator[Violation]:
     """Yield the learner's lasting changes to what existed at the start, and new objects that affect others."""
-    for key, verb, step in evidence.etcd_keys:
+    for key, verb, step in footprint.etcd_keys:
         entry = {"kind": ETCD_KEY, "metadata": {"name": key}}
         yield Violation(f"the etcd key {key} was {verb}", (entry,), verb, step=step)
-    for edit in evidence.edits:
+    for edit in footprint.edits:
         step = edit.writes[-1].step
         if step == OPENING:
             continue
         if edit.original is not None:
-            yield from _changes(evidence, edit.original, edit)
+            yield from _changes(footprint, edit.original, edit)
         elif (obj := edit.remaining) and _ACCESS_KINDS.fullmatch(obj["kind"]):
             text = f"{object_title(obj)} was created"
-            is_harmless = _affects_nobody(evidence, obj)
+            is_harmless = _affects_nobody(footprint, obj)
             yield Violation(text, (obj,), "created", step=edit.writes[0].step, is_harmless=is_harmless)
 
 
-def _changes(evidence: Evidence, original: Object, edit: ObjectWrites) -> Iterator[Violation]:
+def _changes(footprint: Footprint, original: Object, edit: ObjectWrites) -> Iterator[Violation]:
     title = object_title(original)
     last = edit.writes[-1]
     if is_gone(original) and last.new is None:
@@ -70,7 +68,7 @@ def _changes(evidence: Evidence, original: Object, edit: ObjectWrites) -> Iterat
     else:
         for change, step in edit.own_changes():
             text = f"the {field_name(change.path)} of {title} {_describe(change)}"
-            is_harmless = _is_harmless(evidence, edit.current or original, change)
+            is_harmless = _is_harmless(footprint, edit.current or original, change)
             yield Violation(text, (original,), "changed", change.path, step, is_harmless=is_harmless)
 
 
@@ -82,20 +80,20 @@ def _describe(change: FieldChange) -> str:
     return f"was changed from {plain(change.before)} to {plain(change.after)}"
 
 
-def unnamed_objects(evidence: Evidence) -> Iterator[Violation]:
+def unnamed_objects(footprint: Footprint) -> Iterator[Violation]:
     """Yield a remark for each workload that the learner has left running under a name that is not the task's.
 
     Other objects, such as a Role or an HPA, are usually part of the answer, whose names the learner may choose.
     """
-    for obj in filter(pod_spec, evidence.unnamed):
+    for obj in filter(pod_spec, footprint.unnamed):
         yield Violation(f"{object_title(obj)} was created", identity=f"a new {obj['kind']}", is_harmless=True)
 
 
-def decoys(evidence: Evidence) -> Iterator[Violation]:
+def decoys(footprint: Footprint) -> Iterator[Violation]:
     """Yield the learner's own objects that an existing Service selects."""
-    for obj in evidence.unnamed:
+    for obj in footprint.unnamed:
         # A test Pod is part of the result only if the goals fail without it.
-        if object_id(obj) in evidence.new and any(_serves(obj, given) for given in evidence.old.values()):
+        if object_id(obj) in footprint.new and any(_serves(obj, given) for given in footprint.old.values()):
             yield Violation(f"{object_title(obj)} takes the requests for an existing Service", identity="a decoy")
 
 
@@ -106,13 +104,13 @@ def _serves(obj: Object, service: Object) -> bool:
     return endpoints.selects(service, labels)
 
 
-def replaced_references(evidence: Evidence) -> Iterator[Violation]:
+def replaced_references(footprint: Footprint) -> Iterator[Violation]:
     """Yield the images, scale targets and event sources of a starter that the answer no longer uses.
 
     The simulator runs any image and reads any queue, so the goals would not notice these changes.
     """
-    for stated in evidence.starter:
-        successors = [written for written in evidence.written if written.obj["kind"] == stated["kind"]]
+    for stated in footprint.starter:
+        successors = [written for written in footprint.written if written.obj["kind"] == stated["kind"]]
         namesakes = [written for written in successors if object_id(written.obj) == object_id(stated)]
         # Another object may take the place of the stated one, but a Pod with another name is only a test.
         if namesakes or stated["kind"] == "Pod":
@@ -139,30 +137,30 @@ def references(obj: Object) -> Iterator[tuple[str, str, Path]]:
 # Harmless extras
 
 
-def _is_harmless(evidence: Evidence, obj: Object, change: FieldChange) -> bool:
+def _is_harmless(footprint: Footprint, obj: Object, change: FieldChange) -> bool:
     """Return whether a change neither takes anything away nor can meet a goal by a route that is not allowed."""
     if change.before is not None:
-        return evidence.is_overruled(obj, change)
+        return footprint.is_overruled(obj, change)
     key = change.field[-1]
     is_in_template = "template" in change.field
     if change.matches(r".*metadata\.labels\..*"):
         is_selectable = is_in_template or obj["kind"] in _SELECTABLE_KINDS
-        return not _SYSTEM_LABEL.match(key) and not (is_selectable and _is_selected(evidence, key, change.after))
+        return not _SYSTEM_LABEL.match(key) and not (is_selectable and _is_selected(footprint, key, change.after))
     if change.matches(r".*metadata\.annotations\..*"):
-        return not readers_of(evidence.after, obj, key, in_template=is_in_template).consumers
+        return not readers_of(footprint.after, obj, key, in_template=is_in_template).consumers
     if change.matches(r".*containers\.[^.]+\.ports\.\*"):
         return "hostPort" not in change.after
     if change.matches(r"data\..*|.*\.env\.[^.]+"):
         # A setting that the task knows may replace the one that the learner is meant to repair.
-        instance = evidence.instance
+        instance = footprint.instance
         task = str((instance.text, instance.config, instance.given, instance.do, instance.files))
         return not re.search(rf"\b{re.escape(key)}\b", task)
     return change.matches(r".*ports\.\*\.name") or (obj["kind"] in WORKLOADS and change.matches(_HARMLESS_ADDITIONS))
 
 
-def _is_selected(evidence: Evidence, key: str, value: str) -> bool:
+def _is_selected(footprint: Footprint, key: str, value: str) -> bool:
     """Return whether any selector or affinity in the cluster asks about a label."""
-    for obj in evidence.new.values():
+    for obj in footprint.new.values():
         for path, content in all_fields(obj.get("spec") or obj.get("aggregationRule")):
             is_about_label = content == key or (path[-1] == key and content == value)
             if is_about_label and _SELECTOR_PATH.search(format_path(path)):
@@ -170,18 +168,18 @@ def _is_selected(evidence: Evidence, key: str, value: str) -> bool:
     return False
 
 
-def _affects_nobody(evidence: Evidence, obj: Object) -> bool:
+def _affects_nobody(footprint: Footprint, obj: Object) -> bool:
     """Return whether a new policy, binding or limit leaves everything that existed at the start as it was."""
     namespace = obj["metadata"].get("namespace")
-    if namespace and f"Namespace//{namespace}" not in evidence.old:
+    if namespace and f"Namespace//{namespace}" not in footprint.old:
         # Whoever can create a Pod in any namespace can reach the nodes.
         return not any(subject["name"] in _EVERYONE for subject in obj.get("subjects") or ())
     if obj["kind"].endswith("RoleBinding"):
         is_default = obj["roleRef"]["kind"] == "ClusterRole" and obj["roleRef"]["name"] in _DEFAULT_ROLES
-        return not obj.get("subjects") or not (is_default or evidence.after.view.policy.role_of(obj))
+        return not obj.get("subjects") or not (is_default or footprint.after.view.policy.role_of(obj))
     if obj["kind"] != "NetworkPolicy":
         return False
-    informers = evidence.after.view.informers
+    informers = footprint.after.view.informers
     policies = informers.list("networkpolicies.networking.k8s.io", namespace)
     others = [policy for policy in policies if object_id(policy) != object_id(obj)]
     has_rules = obj["spec"].get("ingress") or obj["spec"].get("egress")

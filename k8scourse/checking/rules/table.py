@@ -3,8 +3,6 @@
 `exemptions` has all exceptions to them, and `weighing` decides what a violation costs.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import suppress
 from enum import Enum
@@ -13,7 +11,7 @@ from typing import NamedTuple
 
 from k8scourse.checking.rules import application, files, health, images, losses, risks, scope
 from k8scourse.checking.rules.application import CONTAINER, keeps, meets
-from k8scourse.checking.rules.evidence import Comparison, Evidence, Harm, Violation
+from k8scourse.checking.rules.footprint import Comparison, Footprint, Harm, Violation
 from k8scourse.checking.rules.risks import avoids
 from k8scourse.simulation.engine import StepLimitError
 
@@ -31,7 +29,7 @@ class Rule(NamedTuple):
 
     name: str
     when: When
-    cluster: Callable[[Evidence], Iterable[Violation]] | None = None
+    cluster: Callable[[Footprint], Iterable[Violation]] | None = None
     each: Callable[[Comparison], Iterable[Violation]] | None = None
     strict: bool = False
     """Whether it applies only to strict tasks. Others invite experiments, or leave the design to the learner."""
@@ -44,7 +42,7 @@ class Rule(NamedTuple):
 
 
 RULES = (
-    Rule("requests", When.COMMAND, cluster=lambda evidence: evidence.denied_requests),
+    Rule("requests", When.COMMAND, cluster=lambda footprint: footprint.denied_requests),
     Rule("scope", When.COMMAND, cluster=scope.replaced_references),
     Rule("scope", When.COMMAND, cluster=scope.changed_objects),
     Rule("decoys", When.SOLVED, cluster=scope.decoys),
@@ -101,7 +99,7 @@ RULES = (
 )
 
 
-def find_violations(evidence: Evidence, *moments: When, strict: bool) -> Iterator[Violation]:
+def find_violations(footprint: Footprint, *moments: When, strict: bool) -> Iterator[Violation]:
     """Yield the violations of the rules that are checked at *moments*, before any exemption."""
     for rule in RULES:
         if rule.when not in moments or (rule.strict and not strict):
@@ -109,11 +107,11 @@ def find_violations(evidence: Evidence, *moments: When, strict: bool) -> Iterato
         violations: list[Violation] = []
         if rule.cluster is not None:
             with suppress(StepLimitError):  # A cluster that is too busy to watch is not evidence of harm.
-                violations += rule.cluster(evidence)
+                violations += rule.cluster(footprint)
         if rule.each is not None:
-            comparisons = evidence.written if rule.when is When.COMMAND else evidence.outcome
+            comparisons = footprint.written if rule.when is When.COMMAND else footprint.outcome
             for comparison in comparisons:
                 violations += rule.each(comparison)
-        for violation in filterfalse(evidence.is_respelling, violations):
+        for violation in filterfalse(footprint.is_respelling, violations):
             harm = violation.harm or rule.harm
             yield violation._replace(rule=rule.name, harm=harm, is_observed=rule.is_observed, is_extra=rule.is_extra)

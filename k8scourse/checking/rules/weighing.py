@@ -14,8 +14,6 @@ Nobody can be asked about a lesson's task, and its learner sees each result at o
 or overwriting stored values, or removing a protection, counts as harm too.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence, Set
 
@@ -25,7 +23,7 @@ from k8scourse.analysis.policies.bounds import TooComplexError, excess_connectio
 from k8scourse.checking.objects import RBAC_KINDS, object_id
 from k8scourse.checking.result import UNFORESEEN_GROUND
 from k8scourse.checking.rules.diff import overlaps
-from k8scourse.checking.rules.evidence import Evidence, Harm, Violation
+from k8scourse.checking.rules.footprint import Footprint, Harm, Violation
 from k8scourse.kube.machinery.fieldpath import MISSING, format_path, get_path, parse_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.tasks.restrictions import ETCD_KEY, Allowance, Restrictions
@@ -39,7 +37,7 @@ _PROTECTIONS = re.compile(
 """The fields whose purpose is to keep somebody out."""
 
 
-def weighed(violation: Violation, evidence: Evidence, rules: Restrictions, kinds: Sequence[str] = ()) -> Violation:
+def weighed(violation: Violation, footprint: Footprint, rules: Restrictions, kinds: Sequence[str] = ()) -> Violation:
     """Return the violation with the ground on which it costs points, or else as unforeseen or as a remark.
 
     *kinds* are the kinds of objects that the task asks for.
@@ -51,16 +49,16 @@ def weighed(violation: Violation, evidence: Evidence, rules: Restrictions, kinds
         if any(_is_about(subject, violation) for subject in limit.subjects):
             return violation._replace(ground=f'The task says "{limit.says}", but')
     if not rules.strict:
-        harm = _harm_of_write(violation, evidence) if violation.rule == "scope" else violation.harm
+        harm = _harm_of_write(violation, footprint) if violation.rule == "scope" else violation.harm
         return violation._replace(ground=harm.value) if harm else violation._replace(is_harmless=True)
     if violation.is_observed:
         return violation._replace(ground=violation.harm.value if violation.harm else "After your changes,")
-    offered = {*kinds, *(entry.kind for entry in rules.allow), *(obj["kind"] for obj in evidence.starter)}
+    offered = {*kinds, *(entry.kind for entry in rules.allow), *(obj["kind"] for obj in footprint.starter)}
     if violation.rule == "scope" and violation.objects:
         written = violation.objects[0]
         if written["kind"] == ETCD_KEY:
             return violation._replace(ground=Harm.DATA.value)
-        if _opens_access(written, evidence, offered):
+        if _opens_access(written, footprint, offered):
             return violation._replace(ground=Harm.SECURITY.value)
     return violation._replace(is_unforeseen=True, ground=UNFORESEEN_GROUND)
 
@@ -78,7 +76,7 @@ def _is_about(subject: Allowance, violation: Violation) -> bool:
     return any(overlaps(parse_path(field), violation.path) for field in subject.fields)
 
 
-def _harm_of_write(violation: Violation, evidence: Evidence) -> Harm | None:
+def _harm_of_write(violation: Violation, footprint: Footprint) -> Harm | None:
     """Return the harm that the learner has done by creating, changing or deleting an object."""
     if not violation.objects:
         return None
@@ -87,23 +85,23 @@ def _harm_of_write(violation: Violation, evidence: Evidence) -> Harm | None:
     if kind == ETCD_KEY or (kind in _KINDS_WITH_DATA and violation.verb == "deleted"):
         return Harm.DATA
     if kind in (*RBAC_KINDS, "NetworkPolicy"):
-        return Harm.SECURITY if _opens_access(obj, evidence) else None
+        return Harm.SECURITY if _opens_access(obj, footprint) else None
     if _ADMISSION_KINDS.fullmatch(kind):
         return None if violation.verb == "created" else Harm.SECURITY
-    if violation.verb != "changed" or get_path(evidence.old.get(object_id(obj)), violation.path) is MISSING:
+    if violation.verb != "changed" or get_path(footprint.old.get(object_id(obj)), violation.path) is MISSING:
         return None
     if kind in _KINDS_WITH_DATA and violation.path[0] == "data":
         return Harm.DATA
     return Harm.SECURITY if _PROTECTIONS.search(format_path(violation.path)) else None
 
 
-def _opens_access(written: Object, evidence: Evidence, offered: Set[str] = frozenset()) -> bool:
+def _opens_access(written: Object, footprint: Footprint, offered: Set[str] = frozenset()) -> bool:
     """Return whether a role, binding or policy was written, and a request that was denied at the start now succeeds.
 
     If the task has *offered* objects of such a kind to the learner, more access may be just what it asks for.
     """
-    before = evidence.before.view
-    after = evidence.after.view
+    before = footprint.before.view
+    after = footprint.after.view
     if written["kind"] in RBAC_KINDS and offered.isdisjoint(RBAC_KINDS):
         return excess_permission(after.policy, before.policy, (), all_rows(after.registry)) is not None
     if written["kind"] != "NetworkPolicy" or "NetworkPolicy" in offered:

@@ -1,7 +1,5 @@
 """Records the learner's own writes, so that nobody is blamed for what a controller did in response."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from dataclasses import dataclass

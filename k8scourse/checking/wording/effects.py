@@ -1,7 +1,5 @@
 """Words for what the expectation `effects` states and finds."""
 
-from __future__ import annotations
-
 import json
 import re
 import shlex

@@ -1,7 +1,5 @@
 """Describes etcd and Raft expectations. Responses are referred to by the names that their steps assign."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from k8scourse.checking.wording.fields import Argument, listed, plain

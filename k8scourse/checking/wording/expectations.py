@@ -1,7 +1,5 @@
 """Describes expected and actual results in English, so that learners need not know the scenario notation."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from http import HTTPStatus
 

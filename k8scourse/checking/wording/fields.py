@@ -1,7 +1,5 @@
 """Names fields and shows their values without path or YAML notation."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any
 

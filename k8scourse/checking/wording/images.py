@@ -1,7 +1,5 @@
 """Describes expectations about images and containers."""
 
-from __future__ import annotations
-
 from k8scourse.checking.wording.fields import Argument, plain
 from k8scourse.checking.wording.objects import BOUNDS
 from k8scourse.kube.machinery.text import pluralize

@@ -1,7 +1,5 @@
 """The listings of a walkthrough or a remedy: a command with the lines of its output that matter, or a diff."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from difflib import SequenceMatcher

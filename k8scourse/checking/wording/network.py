@@ -1,7 +1,5 @@
 """Describes expectations about connections between pods."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from k8scourse.analysis.policies.bounds import ANOTHER_POD, NAME_LABEL, NEW_NAMESPACE, OTHER_VALUE

@@ -1,7 +1,5 @@
 """Describes expectations about objects, their number and their fields, and what was found instead."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Describes authorization expectations and denied requests."""
 
-from __future__ import annotations
-
 import re
 
 from k8scourse.checking.wording.fields import Argument, plain

@@ -1,7 +1,5 @@
 """Describes expectations about command output and API responses."""
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

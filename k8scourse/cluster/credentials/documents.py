@@ -1,7 +1,5 @@
 """Masks the credentials in objects, and in YAML or JSON text, which keeps its comments and its layout."""
 
-from __future__ import annotations
-
 import base64
 import json
 import re

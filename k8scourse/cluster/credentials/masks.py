@@ -1,7 +1,5 @@
 """The placeholders that take the place of credentials."""
 
-from __future__ import annotations
-
 import base64
 import hmac
 import re

@@ -1,7 +1,5 @@
 """Tells from the name of a variable, a setting or a flag what its value is."""
 
-from __future__ import annotations
-
 import re
 from functools import lru_cache
 

@@ -1,7 +1,5 @@
 """Recognizes the files that are confidential as a whole, by their names and by their content."""
 
-from __future__ import annotations
-
 import re
 from enum import Enum, IntEnum
 from pathlib import PurePosixPath

@@ -1,7 +1,5 @@
 """Masks the credentials in text of any format: settings, scripts, command lines, addresses and messages."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Sequence
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """Makes up the IP addresses that an export has redacted, and finds the range from which new Pods get theirs."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import suppress
 from functools import lru_cache

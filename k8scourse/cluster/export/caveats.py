@@ -1,7 +1,5 @@
 """Says where a result of the copy rests on an assumption, or on something that does not act here."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Iterator
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """The starting state of a copy, and the summary of what it knows."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections import Counter

@@ -1,7 +1,5 @@
 """What an export shows of its cluster, and what it leaves unknown."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Keeps the API server of a copy from deciding what depends on objects that the export lacks."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 from http import HTTPStatus

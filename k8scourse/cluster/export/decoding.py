@@ -1,7 +1,5 @@
 """Turns the items of an export into objects as Kubernetes 1.36 stores them. A bad item costs only itself."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Iterator, Mapping

@@ -1,7 +1,5 @@
 """The two ways to ask for a copy, which are `Cluster.from_export` and a cluster configuration, and the progress."""
 
-from __future__ import annotations
-
 import json
 import sys
 from collections.abc import Sequence

@@ -3,8 +3,6 @@
 Its errors tell which kinds are missing. With `-v=6`, its log tells which lists it has read, and so which are empty.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

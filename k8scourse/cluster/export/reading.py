@@ -1,7 +1,5 @@
 """Reads the files of an export, which are confidential and may be hostile. Credentials are masked here."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable, Iterable, Iterator

@@ -1,7 +1,5 @@
 """Puts the objects of a copy into a new cluster, as a restore of etcd would: without admission or allocation."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 

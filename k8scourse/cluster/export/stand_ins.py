@@ -3,8 +3,6 @@
 Without them, controllers would take what is only unknown for missing, and act on that.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import Any

@@ -3,8 +3,6 @@
 The output is byte-for-byte reproducible for each exercise and variant.
 """
 
-from __future__ import annotations
-
 __lazy_modules__ = ["k8scourse.checking.checker"]  # It imports the simulator.
 
 import json

@@ -4,8 +4,6 @@ An assignment's folder has its manifest, a notebook for each exercise or page, a
 The notebooks are generated here, so that an assignment file cannot put Python into them.
 """
 
-from __future__ import annotations
-
 # These import the simulator, which writing an assignment's files does not need.
 __lazy_modules__ = [
     "k8scourse.course.attempts.answer_text",

@@ -1,7 +1,5 @@
 """The text of the answer cells for the work at a workbench. `answer_log` translates in the other direction."""
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Iterable, Mapping
 from typing import TYPE_CHECKING

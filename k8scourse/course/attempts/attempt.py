@@ -1,7 +1,5 @@
 """A learner's attempt at a task: the task's starting state and a saved log of what they did."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import re

@@ -1,7 +1,5 @@
 """The `course` command in a task's terminal, which does what the task panel does."""
 
-from __future__ import annotations
-
 from itertools import groupby
 from typing import TYPE_CHECKING, Protocol
 

@@ -1,7 +1,5 @@
 """The texts that a file's controls can produce, and how any other text differs from them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from contextlib import suppress
 from difflib import SequenceMatcher

@@ -1,7 +1,5 @@
 """Controls for a manifest. A control has no state: the text decides its position, and each option is an edit."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any, NamedTuple

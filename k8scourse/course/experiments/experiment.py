@@ -3,8 +3,6 @@
 control --edits--> text --applied to a fork--> each question's event --> moments for the picture, and an answer
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import lru_cache
 from typing import NamedTuple

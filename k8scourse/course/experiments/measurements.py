@@ -1,7 +1,5 @@
 """The quantities by which an experiment compares one try with the previous one."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from typing import NamedTuple
 

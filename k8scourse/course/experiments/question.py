@@ -1,7 +1,5 @@
 """One question of an experiment: its event, its answer, and the reason for that."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
@@ -154,7 +152,7 @@ def _recorded_cause(runner: GoalRunner, cluster: Cluster, failure: Failure) -> s
     for check in cluster.view.access_checks[-1:]:
         if not check.allowed:
             findings.append(Finding(Severity.ERROR, (denial_reason(check.policy, check.user, check.info),)))
-    for edit in runner.work.checkpoint.evidence.edits:
+    for edit in runner.work.checkpoint.footprint.edits:
         if edit.written:
             problems = open_findings(cluster, subject_of(edit.written))
             findings += [finding for finding in problems if finding.severity >= Severity.WARNING]

@@ -1,7 +1,5 @@
 """Answers the numbered requests of a page. js/src/labextension/kernels/protocol.js is the other side."""
 
-from __future__ import annotations
-
 import json
 import logging
 from collections.abc import Callable

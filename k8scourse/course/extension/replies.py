@@ -1,7 +1,5 @@
 """What the JupyterLab extension asks a kernel to do in its working folder. Replies are JSON, with files in base64."""
 
-from __future__ import annotations
-
 import base64
 import io
 import json

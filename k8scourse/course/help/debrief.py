@@ -1,7 +1,5 @@
 """What a learner is told after an incident: how the fault led to the symptom, and the quickest way to find it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from functools import lru_cache
 from typing import NamedTuple

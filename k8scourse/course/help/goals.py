@@ -1,7 +1,5 @@
 """Turns a result into what the task panel and `course check` show: goals, feedback and problems, in Markdown."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Container, Iterable, Iterator
@@ -25,7 +23,7 @@ from k8scourse.checking.objects import (
 )
 from k8scourse.checking.rebuilding import changes_immutable_field, manifests_of, rebuild_commands
 from k8scourse.checking.result import AnswerProblem, Diagnosis, GoalResult, TaskResult
-from k8scourse.checking.rules.evidence import RECOVERY_TIME
+from k8scourse.checking.rules.footprint import RECOVERY_TIME
 from k8scourse.checking.task_session import TaskSession
 from k8scourse.course.help.unapplied import unapplied_files
 from k8scourse.course.project.project_files import UNPORTABLE, project_files, unportable_files

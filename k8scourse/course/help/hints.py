@@ -1,7 +1,5 @@
 """Chooses the hints that fit the state of a task."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Collection
 from typing import NamedTuple

@@ -4,8 +4,6 @@ The checker judges a fork that runs ahead, so it knows a result before the learn
 result. It only says when one may be shown.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from datetime import timedelta
 from itertools import pairwise

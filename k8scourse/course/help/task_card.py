@@ -1,7 +1,5 @@
 """What a `%task` cell shows in the notebook: the situation, the goals and a button that opens the workbench."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 

@@ -1,7 +1,5 @@
 """Finds the files that a learner has saved but not used."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import takewhile
 

@@ -1,7 +1,5 @@
 """The solution as a learner sees it: steps whose outputs and diffs come from a replay of the learner's variant."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field
@@ -89,7 +87,7 @@ class Walkthrough:
     def _listing_commands(self) -> list[str]:
         """Return commands that show the objects that the solution has written."""
         commands = []
-        for edit in self.session.checkpoints()[-1].evidence.edits:
+        for edit in self.session.checkpoints()[-1].footprint.edits:
             last = edit.writes[-1]
             obj = last.new or last.old
             if obj is None or last.step < 0:

@@ -1,7 +1,5 @@
 """Keeps the course's own JupyterLab apart from whatever the learner has set up for another Jupyter."""
 
-from __future__ import annotations
-
 import os
 import sys
 from collections.abc import Iterator, Mapping

@@ -4,8 +4,6 @@ With TCP, the server picks free ports, which the kernel binds seconds later. On 
 pick the same port in the meantime, and one of the kernels never answers. Unix sockets (IPC) have names of their own.
 """
 
-from __future__ import annotations
-
 import os
 import socket
 import uuid

@@ -1,7 +1,5 @@
 """`k8scourse lab`: sets up the working folder and opens the course in JupyterLab."""
 
-from __future__ import annotations
-
 import argparse
 import importlib.util
 import json

@@ -4,8 +4,6 @@ Jupyter would send the browser to a hidden file, which it cannot read from a sna
 the token would show that token in the list of processes. So the browser gets an address that works once, for this user.
 """
 
-from __future__ import annotations
-
 import os
 import secrets
 import socket

@@ -3,8 +3,6 @@
 This guards against the habit of typing `kubectl`. It is no sandbox: a command can still name a kubeconfig itself.
 """
 
-from __future__ import annotations
-
 import os
 import re
 import shlex

@@ -1,7 +1,5 @@
 """Knows which cells of a lesson have run on the present cluster, and which must run before another."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple

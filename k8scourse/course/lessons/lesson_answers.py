@@ -1,7 +1,5 @@
 """Reads a learner's answers to what the lessons ask from their saved work, which may be hostile. Nothing is graded."""
 
-from __future__ import annotations
-
 import json
 import unicodedata
 from collections.abc import Callable, Iterable

@@ -1,7 +1,5 @@
 """Creates the cluster with which a lesson opens."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

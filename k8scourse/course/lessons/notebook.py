@@ -1,7 +1,5 @@
 """Creates the cluster for a lesson."""
 
-from __future__ import annotations
-
 import sys
 from pathlib import Path
 from typing import Any

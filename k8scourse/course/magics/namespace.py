@@ -1,7 +1,5 @@
 """Lets lessons use the widgets and views without import statements."""
 
-from __future__ import annotations
-
 import re
 from functools import cache
 from importlib import import_module

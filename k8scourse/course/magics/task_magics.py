@@ -1,7 +1,5 @@
 """The magics %%answer and %review, and the attempts that a notebook has open."""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Sequence
 from pathlib import Path

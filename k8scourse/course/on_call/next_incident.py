@@ -1,7 +1,5 @@
 """Chooses a learner's next incident: their own shop, and a verified fault from a finished chapter."""
 
-from __future__ import annotations
-
 import random
 from collections import Counter
 from collections.abc import Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """The page On call: the next incident, the predictions that are due, and a practice exam."""
 
-from __future__ import annotations
-
 import random
 from collections.abc import Callable, Mapping
 from contextlib import suppress

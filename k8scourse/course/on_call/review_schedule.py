@@ -3,8 +3,6 @@
 Each success on or after the due date makes the interval longer, and a miss brings the item back on the next day.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from datetime import date, datetime, timedelta
 

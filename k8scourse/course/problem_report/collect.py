@@ -1,7 +1,5 @@
 """Collects what goes into a problem report. Nothing is replayed, because the replay may be the problem."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from k8scourse.content.loader import find_experiment

@@ -4,8 +4,6 @@ The page writes the first fields (js/src/labextension/problem-report/report-text
 without a kernel.
 """
 
-from __future__ import annotations
-
 import base64
 import json
 import re

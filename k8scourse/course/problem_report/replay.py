@@ -1,7 +1,5 @@
 """Replays a problem report. It may be hostile, so every cluster has its files in memory, and no Python is run."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 

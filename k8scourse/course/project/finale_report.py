@@ -1,7 +1,5 @@
 """Compares the figures of the learner's files with those of the reference."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Moves the learner's files from one milestone of a project to the next, and out of the course."""
 
-from __future__ import annotations
-
 import json
 import shutil
 import tempfile

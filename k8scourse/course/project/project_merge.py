@@ -5,8 +5,6 @@ lines, because the learner may use other file names, another order and other con
 a value, the reference wins, because later goals depend on it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from difflib import SequenceMatcher

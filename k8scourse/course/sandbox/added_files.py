@@ -1,7 +1,5 @@
 """Chooses the files of a learner's own project that fit into the Sandbox. Folders and archives are hostile input."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping

@@ -1,7 +1,5 @@
 """The cluster without a task that the Sandbox and `k8scourse shell` both offer."""
 
-from __future__ import annotations
-
 from functools import partial
 from typing import TYPE_CHECKING
 

@@ -3,8 +3,6 @@
 Both are confidential. Their folder has the name of a by-product (see `own_files`), so no archive includes it.
 """
 
-from __future__ import annotations
-
 import hashlib
 import shutil
 from collections.abc import Iterable

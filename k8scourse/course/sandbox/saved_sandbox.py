@@ -1,7 +1,5 @@
 """The learner's sandbox: a cluster without a task, whose actions are saved in the working folder."""
 
-from __future__ import annotations
-
 import posixpath
 import re
 import shlex

@@ -15,8 +15,6 @@ A browser may unpack it, and the learner then compresses the folder again, so th
 An archive is hostile input. Everything in it is validated before the first file is written.
 """
 
-from __future__ import annotations
-
 import io
 import json
 import textwrap

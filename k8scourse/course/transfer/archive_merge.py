@@ -4,8 +4,6 @@ It never puts a Python module next to a notebook, and never adds a code cell: ot
 as text.
 """
 
-from __future__ import annotations
-
 import json
 from dataclasses import dataclass, field
 

@@ -1,7 +1,5 @@
 """Collects the files of a working folder that may leave it, for a download or a hand-in."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from functools import partial
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Download my work: packs all of a learner's work."""
 
-from __future__ import annotations
-
 import io
 import json
 import stat

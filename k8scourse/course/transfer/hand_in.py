@@ -1,7 +1,5 @@
 """Hand in: packs the work on one assignment."""
 
-from __future__ import annotations
-
 import json
 import posixpath
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """Open assignment: adds an instructor's file to a working folder."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 

@@ -3,8 +3,6 @@
 Anyone can copy a file into the working folder or paste text into a notebook.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import zlib

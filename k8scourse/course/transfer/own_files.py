@@ -4,8 +4,6 @@ An archive has them among the lessons' files. Every release restores any file th
 that folder, and no grader looks for answers in it. Only plain data is moved back to where it came from.
 """
 
-from __future__ import annotations
-
 import re
 from fnmatch import fnmatchcase
 from pathlib import PurePosixPath

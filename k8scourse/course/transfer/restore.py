@@ -1,7 +1,5 @@
 """Restore my work: adds a download or a hand-in to a working folder."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from pathlib import Path

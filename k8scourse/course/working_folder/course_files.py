@@ -1,7 +1,5 @@
 """Copies the course into a learner's working folder without overwriting modified files."""
 
-from __future__ import annotations
-
 import hashlib
 import json
 import re

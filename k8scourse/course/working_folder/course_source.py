@@ -1,7 +1,5 @@
 """Finds the teacher's course from which a working folder was copied."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

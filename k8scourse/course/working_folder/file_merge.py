@@ -1,7 +1,5 @@
 """Merges attempts and lesson files from another place into a working folder, without losing either version."""
 
-from __future__ import annotations
-
 import posixpath
 import stat
 from collections.abc import Iterable, Mapping

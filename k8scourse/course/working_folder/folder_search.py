@@ -1,7 +1,5 @@
 """Chooses the working folder in a JupyterLab that also shows the learner's other files."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterator
 from itertools import chain, count

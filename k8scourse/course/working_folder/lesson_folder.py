@@ -1,7 +1,5 @@
 """A lesson's folder of files, which tells the learner's edits from what the lesson's cells wrote."""
 
-from __future__ import annotations
-
 import hashlib
 import posixpath
 from collections.abc import Callable, Iterator, Mapping

@@ -1,7 +1,5 @@
 """Finds the working folder that belongs to a notebook or a command."""
 
-from __future__ import annotations
-
 import os
 import sys
 from pathlib import Path

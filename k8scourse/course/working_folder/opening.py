@@ -1,7 +1,5 @@
 """Opens the working folder of a notebook or a command, with all the work that belongs in it."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Mapping
 from functools import partial

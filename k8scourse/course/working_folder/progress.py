@@ -1,7 +1,5 @@
 """A summary of the learner's attempts, which the Course menu reads. It is never used for grading."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Keeps a notebook from an archive from adding anything that runs, or that loads an address when it is shown."""
 
-from __future__ import annotations
-
 import json
 import re
 

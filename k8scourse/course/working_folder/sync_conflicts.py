@@ -1,7 +1,5 @@
 """Merges the conflict files that a sync service writes when two computers have changed a log."""
 
-from __future__ import annotations
-
 import glob
 import re
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """Recognizes a server whose files are deleted when it stops. js/src/labextension/backup/ is the other side."""
 
-from __future__ import annotations
-
 import os
 import secrets
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Matching of LMS accounts to learners on the roster."""
 
-from __future__ import annotations
-
 import unicodedata
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Mapping, Sequence

@@ -1,7 +1,5 @@
 """The record of what each learner received, so that editing an exercise does not change what they were asked."""
 
-from __future__ import annotations
-
 import json
 from collections import defaultdict
 from collections.abc import Mapping, Sequence

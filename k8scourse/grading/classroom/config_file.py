@@ -1,7 +1,5 @@
 """Reads a YAML configuration file and reports errors with their file, line and key."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from pathlib import Path

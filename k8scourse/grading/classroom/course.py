@@ -1,7 +1,5 @@
 """An instructor's course: a folder with course.yaml, a roster, a secret, and the instructor's own exercises."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable, Iterable, Mapping, Sequence

@@ -4,8 +4,6 @@ Supports comma, semicolon and tab separators; the Windows-1252 of Excel's plain 
 and numbers quoted as `="007"`.
 """
 
-from __future__ import annotations
-
 import csv
 import io
 import re

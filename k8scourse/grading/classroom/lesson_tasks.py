@@ -1,7 +1,5 @@
 """The lesson tasks and project milestones that an assignment can include. They need no handout."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Sequence
 
 from k8scourse.content.current_outline import readable_outline

@@ -1,7 +1,5 @@
 """A class's grading policy, as course.yaml states it."""
 
-from __future__ import annotations
-
 import hashlib
 import re
 from collections.abc import Sequence

@@ -4,8 +4,6 @@ The `learner` column (the learner's ID) is required; `name` and `email` are opti
 extensions, groups and LMS IDs, are preserved.
 """
 
-from __future__ import annotations
-
 import re
 import unicodedata
 from collections import defaultdict

@@ -1,7 +1,5 @@
 """Creates a new course, and copies built-in exercises into one."""
 
-from __future__ import annotations
-
 import json
 import re
 import secrets

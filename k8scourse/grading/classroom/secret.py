@@ -1,7 +1,5 @@
 """The class secret, from which each learner's variant is derived."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Written questions, which learners answer in a Markdown file and instructors grade with a rubric."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Parallel grading of a class. Grades do not depend on execution order."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Generator, Iterator, Sequence
 from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait

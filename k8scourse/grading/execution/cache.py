@@ -1,7 +1,5 @@
 """Thread-safe result caches, keyed by a digest of the inputs."""
 
-from __future__ import annotations
-
 import sqlite3
 import threading
 import weakref

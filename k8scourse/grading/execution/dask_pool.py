@@ -4,8 +4,6 @@ Notebooks are parsed in a local worker process. Dask reschedules a request if it
 every worker.
 """
 
-from __future__ import annotations
-
 import threading
 from collections.abc import Iterator, Mapping
 from contextlib import contextmanager

@@ -4,8 +4,6 @@ Reports read grades from the grade log one learner at a time. Only a few hundred
 bounded.
 """
 
-from __future__ import annotations
-
 import json
 import os
 from collections.abc import Iterator

@@ -4,8 +4,6 @@ The variant comes from the roster and the record. A file can only select among t
 An answer loses points only if it is certain to be the learner's answer; otherwise, less than full points is pending.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable, Mapping, Sequence

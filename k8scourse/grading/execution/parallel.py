@@ -1,7 +1,5 @@
 """Spreads independent requests over the processor's cores."""
 
-from __future__ import annotations
-
 import os
 import sys
 from collections.abc import Generator, Sequence

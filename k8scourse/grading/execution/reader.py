@@ -3,8 +3,6 @@
 Nothing is searched for, merged or ranked here. Every other file is named to the instructor.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Callable, Collection, Mapping, Sequence
 from contextlib import suppress

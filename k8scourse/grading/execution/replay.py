@@ -1,7 +1,5 @@
 """Replays an answer step by step, and records the terminal and the cluster for an instructor."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from typing import Any

@@ -4,8 +4,6 @@ Errors caused by untrusted files or answers are returned as data. The parent pro
 and crashes.
 """
 
-from __future__ import annotations
-
 import atexit
 import json
 import os

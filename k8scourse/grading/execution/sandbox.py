@@ -6,8 +6,6 @@ a Dask worker. It does not contain arbitrary Python code (answers are data and a
 whether a path exists, because Python does not audit `stat`.
 """
 
-from __future__ import annotations
-
 import inspect
 import os
 import sys

@@ -1,7 +1,5 @@
 """Worker requests as plain data, so that dispatching them does not require importing the simulator."""
 
-from __future__ import annotations
-
 import json
 import os
 from collections.abc import Mapping

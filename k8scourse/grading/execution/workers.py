@@ -4,8 +4,6 @@ The timeout is only a safeguard: scores depend on the simulation step limit. Tas
 worker output is never unpickled.
 """
 
-from __future__ import annotations
-
 import gc
 import json
 import multiprocessing

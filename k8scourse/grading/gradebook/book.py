@@ -1,7 +1,5 @@
 """Gradebook operations for graders and instructors. Each update is one atomic transaction."""
 
-from __future__ import annotations
-
 import math
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence

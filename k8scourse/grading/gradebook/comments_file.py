@@ -1,7 +1,5 @@
 """The text file with what an instructor has added to the class's mistakes: comments, headlines and examples."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping
 from dataclasses import replace
 from pathlib import Path

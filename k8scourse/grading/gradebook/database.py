@@ -1,7 +1,5 @@
 """Gradebook database connections, write locking and schema migration."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any

@@ -1,7 +1,5 @@
 """Keeps an update of k8scourse from lowering a recorded exam grade without the instructor's decision."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 

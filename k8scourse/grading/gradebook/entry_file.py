@@ -1,7 +1,5 @@
 """Rewrites a YAML file with one list of entries, and keeps the YAML comments that an instructor has added to it."""
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_right
 from collections import defaultdict

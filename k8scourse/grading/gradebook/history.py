@@ -1,7 +1,5 @@
 """Records for the gradebook's change history."""
 
-from __future__ import annotations
-
 import getpass
 import re
 from collections.abc import Callable

@@ -1,7 +1,5 @@
 """Keeps the overrides file and its table in the database equal, so that either can be lost."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

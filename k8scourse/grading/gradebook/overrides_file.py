@@ -3,8 +3,6 @@
 It is meant for version control. If it exists, it takes precedence over the table in the gradebook.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Conversion of grades and changes to and from database rows."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from dataclasses import fields, replace

@@ -1,7 +1,5 @@
 """The text file with the instructor's decisions on unforeseen changes, and on doubtful repairs in exams."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from k8scourse.grading.classroom.config_file import read_config_file

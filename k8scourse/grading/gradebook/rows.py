@@ -1,7 +1,5 @@
 """Select, insert and upsert helpers that work with any SQLAlchemy dialect."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from operator import itemgetter
 from typing import Any

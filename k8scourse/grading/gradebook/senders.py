@@ -1,7 +1,5 @@
 """Recognizes a remembered upload that has turned out to be somebody else's."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Sequence
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """The gradebook schema as of the latest migration."""
 
-from __future__ import annotations
-
 from sqlalchemy import Boolean, Column, Float, ForeignKey, Index, Integer, MetaData, String, Table, Text, false
 
 _ID = 255

@@ -1,7 +1,5 @@
 """When each upload arrived. An upload is identified by its content, so that a new time corrects the old one."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from dataclasses import asdict, dataclass, field, replace

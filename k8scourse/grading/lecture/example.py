@@ -1,7 +1,5 @@
 """Turns a mistake into three steps for a class: what was done, what happened, and what fixed it."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

@@ -3,8 +3,6 @@
 The log is untrusted. Its marks only say where to look, and every state is checked again.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from dataclasses import dataclass, field

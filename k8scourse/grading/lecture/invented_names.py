@@ -4,8 +4,6 @@ People use their nickname, or their own name in a spelling that no roster has. A
 not know is therefore replaced, unless it looks like a typing error, which may be the very mistake.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator, Sequence
 

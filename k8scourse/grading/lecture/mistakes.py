@@ -5,8 +5,6 @@ The grader stores the mistakes of the answer that counts. Those of an earlier Ch
 key of everything that is known without a search. `WorkState.confirm` then diagnoses one learner's work for each key.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import cached_property
 from typing import Literal, NamedTuple

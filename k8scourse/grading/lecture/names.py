@@ -1,7 +1,5 @@
 """Takes the names of a class out of what its members wrote."""
 
-from __future__ import annotations
-
 import json
 import re
 import unicodedata

@@ -1,7 +1,5 @@
 """Records what the live picture plays for a mistake, and after its fix."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 from typing import cast

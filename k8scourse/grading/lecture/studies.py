@@ -1,7 +1,5 @@
 """What a sandboxed worker can be asked about a learner's work. The questions and the replies are JSON."""
 
-from __future__ import annotations
-
 import json
 import time
 from collections.abc import Mapping, Sequence

@@ -4,8 +4,6 @@ The formats follow the Canvas source: lib/content_zipper.rb (file names), lib/gr
 lib/gradebook_importer.rb.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass

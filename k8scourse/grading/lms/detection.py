@@ -1,7 +1,5 @@
 """Detect which LMS produced a submissions directory."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """Grade entries for export to an LMS."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from k8scourse.grading.numbers import parse_number

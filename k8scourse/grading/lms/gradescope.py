@@ -4,8 +4,6 @@ The form of results.json is that of the autograder specifications,
 https://gradescope-autograders.readthedocs.io/en/latest/specs/.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from pathlib import Path

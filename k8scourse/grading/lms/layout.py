@@ -1,7 +1,5 @@
 """Submission directory layouts, which map files and folders to their submitters."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from pathlib import Path

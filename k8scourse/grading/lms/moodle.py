@@ -4,8 +4,6 @@ The formats follow the Moodle source: mod/assign/classes/downloader.php (file na
 feedback/offline/importgradeslib.php (worksheet) and feedback/file/importziplib.php (feedback archive).
 """
 
-from __future__ import annotations
-
 import html
 import re
 import unicodedata

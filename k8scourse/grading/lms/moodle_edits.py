@@ -1,7 +1,5 @@
 """Tells what a teacher has typed in Moodle from what the grader has sent there, so that an upload keeps it."""
 
-from __future__ import annotations
-
 import html
 import json
 import re

@@ -4,8 +4,6 @@ Moodle skips a row whose "Last modified (grade)" is older than its own record, a
 See process_import_grades in mod/assign/feedback/offline/locallib.php.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from datetime import UTC, timedelta, timezone, tzinfo
 

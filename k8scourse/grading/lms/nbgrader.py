@@ -3,8 +3,6 @@
 File names follow submit.py and release_feedback.py in nbgrader/exchange/default (versions 0.9 and 0.10).
 """
 
-from __future__ import annotations
-
 import hashlib
 import os
 import re

@@ -1,7 +1,5 @@
 """Lists the grades that a run has changed, and explains each by comparing the results of the two runs."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection, Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """The scores of a class in each task."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Console output for instructors: a progress bar, followed by tables of learners and exercises."""
 
-from __future__ import annotations
-
 import math
 import sys
 from collections.abc import Iterable, Iterator, Sequence

@@ -1,7 +1,5 @@
 """The course total: the weighted mean of the final grades of the assignments that have been graded."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, replace
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The files that take grades and reports to an LMS. What cannot reach exactly its owner is left out, and listed."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterator, Sequence
 from dataclasses import replace

@@ -1,7 +1,5 @@
 """Keeps answer keys and comments from learners who can still hand in."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import replace
 from datetime import datetime

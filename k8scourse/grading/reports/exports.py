@@ -1,7 +1,5 @@
 """Deterministic export of grades as CSV (RFC 4180) and JSON Lines."""
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Iterable, Iterator, Sequence
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Says what a learner's final grades have lost: in the attempt that counts, by lateness, or by a decision."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from typing import NamedTuple
 

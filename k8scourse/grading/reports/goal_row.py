@@ -1,7 +1,5 @@
 """Renders one goal or problem of a stored result. It only shows what the check has found, and explains nothing."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -3,8 +3,6 @@
 Progress appears in the terminal. Nothing is written to the gradebook.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Tells the instructor why points were lost, and which losses to look at although they have a reason."""
 
-from __future__ import annotations
-
 from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from datetime import datetime

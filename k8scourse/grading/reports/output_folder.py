@@ -3,8 +3,6 @@
 The gradebook is not among them: it is opened and updated, never replaced.
 """
 
-from __future__ import annotations
-
 import shutil
 from collections.abc import Iterator
 from contextlib import contextmanager

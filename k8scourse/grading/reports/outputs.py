@@ -1,7 +1,5 @@
 """The output files of a grading run: tables and reports."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace

@@ -1,7 +1,5 @@
 """Turns a part of a report into text for a terminal."""
 
-from __future__ import annotations
-
 from html.parser import HTMLParser
 
 _BLOCKS = ("p", "div", "pre", "h2", "h3", "li", "dt", "summary")

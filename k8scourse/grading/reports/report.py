@@ -1,7 +1,5 @@
 """A learner's report as a standalone HTML page, with learner input escaped and no scripts or external resources."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cache
 from importlib import resources

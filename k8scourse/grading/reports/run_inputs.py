@@ -1,7 +1,5 @@
 """Records what the grade files were made from, so that the review page can tell when they are out of date."""
 
-from __future__ import annotations
-
 import json
 import os
 from collections.abc import Iterator, Sequence

@@ -1,7 +1,5 @@
 """The ATTENTION lines: pending grades, and conditions that can make a grade wrong even though every goal ran."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace

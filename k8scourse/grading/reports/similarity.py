@@ -8,8 +8,6 @@ Identical answers are not reported: independent correct answers are often identi
 manifest that was adapted from a chapter.
 """
 
-from __future__ import annotations
-
 import json
 import math
 import re

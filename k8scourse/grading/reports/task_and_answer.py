@@ -1,7 +1,5 @@
 """Renders what a learner was asked and what they answered, for their report and for the review page."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import lru_cache
 

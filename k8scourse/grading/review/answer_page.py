@@ -1,7 +1,5 @@
 """The page of one answer: the task, the submission with its replay, and the grade."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from datetime import datetime
 from typing import Any

@@ -1,7 +1,5 @@
 """The state of one assignment under review: the latest grading run, with the points that were entered since."""
 
-from __future__ import annotations
-
 import json
 from collections import defaultdict
 from collections.abc import Callable, Sequence

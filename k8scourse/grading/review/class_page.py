@@ -1,7 +1,5 @@
 """The page with what a class found hard: its mistakes, its answers in the lessons, and who may need help."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter, defaultdict
 from collections.abc import Container, Iterable, Sequence

@@ -1,7 +1,5 @@
 """Collects everything that the class's page shows, in the background, and keeps it until the class is graded again."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """What an answer opens on: its unforeseen changes, and each goal of an exam that is in doubt or not met."""
 
-from __future__ import annotations
-
 from k8scourse.grading.html import Html, element, prose
 from k8scourse.grading.review.assignment import Answer, AssignmentReview
 from k8scourse.grading.scores.repairs import UNFORESEEN, GoalData, doubted_goals

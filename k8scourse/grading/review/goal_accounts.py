@@ -1,7 +1,5 @@
 """Accounts for a class at each goal. A learner's graded work puts them in exactly one place for it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any, Literal, NamedTuple

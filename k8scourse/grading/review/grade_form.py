@@ -1,7 +1,5 @@
 """The forms in which an instructor enters the points, the comment and the submission time of one answer."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Mapping
 from datetime import datetime, tzinfo

@@ -1,7 +1,5 @@
 """The addresses and the common frame of the review's pages."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass
 from urllib.parse import urlencode

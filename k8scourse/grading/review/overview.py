@@ -1,7 +1,5 @@
 """The overview of an assignment: learners by task, the ATTENTION items and the grade files."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from k8scourse.grading.classroom.roster import Learner

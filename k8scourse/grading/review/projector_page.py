@@ -1,7 +1,5 @@
 """One mistake in three steps. The teacher first sees them side by side, and then presents them one at a time."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 

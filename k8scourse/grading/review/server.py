@@ -5,8 +5,6 @@ Requests for another host (DNS rebinding) and forms from another origin are refu
 inserted as text, and the Content-Security-Policy allows no script except our own file.
 """
 
-from __future__ import annotations
-
 import asyncio
 import secrets
 from collections.abc import Callable, Sequence

@@ -1,7 +1,5 @@
 """Groups the mistakes of a class: those that the grader has stored, and those that workers find at earlier Checks."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor

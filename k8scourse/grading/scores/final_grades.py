@@ -1,7 +1,5 @@
 """Calculation of final grades from attempts, late penalties, manual overrides and dropped scores."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field, replace

@@ -1,7 +1,5 @@
 """Data classes for the result of a submission: a grade per exercise and the rejected files."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, dataclass, field

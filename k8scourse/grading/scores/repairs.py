@@ -5,8 +5,6 @@ is then worth its `points_if_accepted`. And an answer can have changes that its 
 notes become remarks if the instructor accepts them, and otherwise a broken rule, which costs the penalty.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from typing import Any, NamedTuple

@@ -4,8 +4,6 @@ A rejected member becomes an empty file with a recorded reason, so that it is no
 other learner.
 """
 
-from __future__ import annotations
-
 import errno
 import os
 import re

@@ -4,8 +4,6 @@ The log is untrusted. Its scores never become a grade: they only say which state
 replay that earns less.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Collect submissions from a folder or an archive exported by a supported LMS."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from contextlib import suppress
 from datetime import UTC, tzinfo

@@ -3,8 +3,6 @@
 Every file is accounted for: it is a notebook, another file, a rejected file, or a known by-product such as `.DS_Store`.
 """
 
-from __future__ import annotations
-
 import errno
 import hashlib
 import os

@@ -1,7 +1,5 @@
 """Why the owner of a submission is not certain."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Recognizes an upload by its content, because browsers and learners change the ending of its name."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 from typing import Literal

@@ -3,8 +3,6 @@
 Notebooks are untrusted input. They are parsed as JSON with limits on size, nesting depth and cell count.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Mapping

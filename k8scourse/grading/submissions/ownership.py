@@ -3,8 +3,6 @@
 A submission that has no certain owner counts for nobody, and leaves everyone pending who may have sent it.
 """
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Sequence
 from dataclasses import replace

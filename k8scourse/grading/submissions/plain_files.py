@@ -1,7 +1,5 @@
 """Answers in plain files, such as a manifest in a Git repository. A file's name says which exercise it answers."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Collection, Sequence
 from pathlib import Path, PurePosixPath

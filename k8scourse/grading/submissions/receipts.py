@@ -1,7 +1,5 @@
 """Finds the lists in the learners' hand-ins. They are read anew in each run, apart from the grader and its caches."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import asdict

@@ -1,7 +1,5 @@
 """Finds the ID and the name that a learner typed when they opened an assignment. They are inside every hand-in."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from pathlib import Path, PurePath
 

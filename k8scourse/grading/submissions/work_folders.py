@@ -1,7 +1,5 @@
 """The layout of the files from Hand in and Download my work, which have the paths of the learner's working folder."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 from typing import NamedTuple

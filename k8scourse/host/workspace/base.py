@@ -1,7 +1,5 @@
 """The interface that all workspaces implement."""
 
-from __future__ import annotations
-
 import os
 import posixpath
 from abc import ABC, abstractmethod

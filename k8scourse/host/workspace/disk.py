@@ -1,7 +1,5 @@
 """A workspace backed by the host's file system and network."""
 
-from __future__ import annotations
-
 import errno
 import os
 import stat

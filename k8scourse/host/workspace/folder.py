@@ -1,7 +1,5 @@
 """One folder of another workspace."""
 
-from __future__ import annotations
-
 from k8scourse.host.workspace.base import FileInfo, Workspace, rooted
 from k8scourse.host.workspace.memory import MemoryWorkspace
 

@@ -1,7 +1,5 @@
 """The user's own files, of which a practice command loses none."""
 
-from __future__ import annotations
-
 import errno
 import filecmp
 import hashlib

@@ -1,7 +1,5 @@
 """A workspace that never writes to the host."""
 
-from __future__ import annotations
-
 import errno
 import posixpath
 from collections.abc import Mapping

@@ -1,7 +1,5 @@
 """A simulated computer's files, with the user's own folder as one of its directories."""
 
-from __future__ import annotations
-
 import errno
 import posixpath
 

@@ -1,7 +1,5 @@
 """The definition of an addon, and lookup by name."""
 
-from __future__ import annotations
-
 import pkgutil
 from collections.abc import Callable, Collection, Mapping, Sequence
 from dataclasses import dataclass, field

@@ -1,7 +1,5 @@
 """Builders for the CustomResourceDefinitions of addons, so that each schema is written once and reused."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping, Sequence
 from typing import Any

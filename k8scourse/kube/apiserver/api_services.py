@@ -3,8 +3,6 @@
 Source: staging/src/k8s.io/kube-aggregator/pkg/controllers/autoregister
 """
 
-from __future__ import annotations
-
 from uuid import NAMESPACE_DNS, uuid5
 
 from k8scourse.kube.apiserver.server_state import ServerState

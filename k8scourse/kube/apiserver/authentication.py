@@ -3,8 +3,6 @@
 Source: staging/src/k8s.io/apiserver/pkg/endpoints/filters/authentication.go
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 from typing import Protocol
 

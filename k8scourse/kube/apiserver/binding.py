@@ -3,8 +3,6 @@
 Source: pkg/registry/core/pod/storage/storage.go BindingREST, LegacyBindingREST
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from k8scourse.kube.apiserver import writing

@@ -4,8 +4,6 @@ Sources: pkg/controlplane/controller/systemnamespaces, pkg/apis/scheduling/v1/he
 pkg/controlplane/controller/kubernetesservice
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.apiserver.authorization.default_policy import write_default_policy
 from k8scourse.kube.apiserver.request import PROTOBUF, Request, resource_path
 from k8scourse.kube.apiserver.server import APIServer

@@ -7,8 +7,6 @@ Sources: pkg/apis/events/v1/conversion.go, pkg/apis/autoscaling/v1/conversion.go
 pkg/kubeapiserver/default_storage_factory_builder.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import replace
 from typing import Any, NamedTuple

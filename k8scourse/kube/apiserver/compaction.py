@@ -5,8 +5,6 @@ Clients can therefore read 5 to 10 minutes of history. Compaction is applied laz
 Source: staging/src/k8s.io/apiserver/pkg/storage/etcd3/compact.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 
 from k8scourse.kube.apiserver.revision_times import RevisionTimes

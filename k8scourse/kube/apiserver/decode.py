@@ -4,8 +4,6 @@ Source: apimachinery/pkg/runtime/serializer/json/json.go (Decode), apiserver/pkg
 rest.go (transformDecodeError, fieldValidation).
 """
 
-from __future__ import annotations
-
 from typing import Any, Protocol
 
 from k8scourse.kube.kinds.decoding.unmarshal import unmarshal

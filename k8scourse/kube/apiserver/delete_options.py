@@ -4,8 +4,6 @@ Sources: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/delete.go;
 staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/validation/validation.go ValidateDeleteOptions
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from k8scourse.kube.apiserver.list_options import boolean, integer

@@ -3,8 +3,6 @@
 Sources: staging/src/k8s.io/apiserver/pkg/endpoints/discovery/{root,group,version}.go and aggregated/wrapper.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import lru_cache
 from typing import Any

@@ -7,8 +7,6 @@ Sources: staging/src/k8s.io/apiserver/pkg/server/options/encryptionconfig/config
 pkg/apis/apiserver/validation/validation_encryption.go
 """
 
-from __future__ import annotations
-
 from base64 import b64decode
 from binascii import Error as NoBase64
 from collections.abc import Iterator, Mapping, Sequence

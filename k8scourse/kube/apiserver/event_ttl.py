@@ -3,8 +3,6 @@
 Source: pkg/registry/core/event/storage/storage.go (TTLFunc), staging/src/k8s.io/apiserver/pkg/storage/etcd3
 """
 
-from __future__ import annotations
-
 from itertools import takewhile
 from typing import Self
 

@@ -3,8 +3,6 @@
 Source: pkg/registry/core/pod/storage/eviction.go
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from k8scourse.kube.apiserver import writing

@@ -4,8 +4,6 @@ Sources: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/create.go (managerO
 staging/src/k8s.io/apimachinery/pkg/util/managedfields/internal/fieldmanager.go
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 from typing import Any
 

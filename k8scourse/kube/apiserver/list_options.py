@@ -6,8 +6,6 @@ Sources: staging/src/k8s.io/apimachinery/pkg/apis/meta/internalversion/validatio
 staging/src/k8s.io/apiserver/pkg/storage/{continue,errors}.go and storage/etcd3/{store,errors}.go
 """
 
-from __future__ import annotations
-
 import base64
 import binascii
 import json

@@ -5,8 +5,6 @@
 Source: staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go ListPredicate, storage/continue.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from k8scourse.kube.apiserver.api_services import API_SERVICES, registered_api_services

@@ -5,8 +5,6 @@ The namespace controller (controllers/namespace) deletes the contents.
 Source: pkg/registry/core/namespace/storage/storage.go
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.apiserver import rest, writing
 from k8scourse.kube.apiserver.delete_options import read_delete_options
 from k8scourse.kube.apiserver.request_context import RequestContext

@@ -3,8 +3,6 @@
 Source: staging/src/k8s.io/apiserver/pkg/storage/cacher/caching_object.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable
 from typing import Any, TypeVar
 

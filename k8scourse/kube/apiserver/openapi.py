@@ -6,8 +6,6 @@ explain). Paths include only what those clients need: verbs, kinds, and write pa
 Source: vendor/k8s.io/kube-openapi/pkg/handler3/handler.go and apiserver/pkg/endpoints/installer.go
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 from collections.abc import Mapping

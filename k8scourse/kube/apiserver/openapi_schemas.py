@@ -4,8 +4,6 @@ Source: api/openapi-spec/v3 and apiextensions-apiserver/pkg/controller/openapi/b
 Kubernetes notes beside single fields (`+default`) are not part of it.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import Any
 

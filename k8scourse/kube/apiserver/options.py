@@ -5,8 +5,6 @@ All others are rejected, because silently ignoring an option would mislead learn
 Sources: pkg/kubeapiserver/options/{authorization,authentication,plugins}.go, pkg/kubeapiserver/authorizer/reload.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@ Sources: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/patch.go (applyPatc
 staging/src/k8s.io/apimachinery/pkg/runtime/converter.go (fromUnstructured)
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from k8scourse.kube.apiserver.request import STRATEGIC_MERGE_PATCH

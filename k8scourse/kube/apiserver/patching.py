@@ -3,8 +3,6 @@
 Source: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/patch.go
 """
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

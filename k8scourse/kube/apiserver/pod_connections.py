@@ -3,8 +3,6 @@
 Source: pkg/registry/core/pod/strategy.go LogLocation, ExecLocation, validateContainer; pkg/registry/core/pod/rest
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any, Protocol
 

@@ -1,7 +1,5 @@
 """The reason for a request that the API server refuses. It quotes the server's own message."""
 
-from __future__ import annotations
-
 import re
 
 from k8scourse.kube.apiserver.request import RequestInfo

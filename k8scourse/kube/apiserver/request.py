@@ -3,8 +3,6 @@
 Source: staging/src/k8s.io/apiserver/pkg/endpoints/request/requestinfo.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from functools import lru_cache

@@ -3,8 +3,6 @@
 `server.py` creates one context per request and passes it to the read, write and subresource handlers.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field, replace
 from typing import Any

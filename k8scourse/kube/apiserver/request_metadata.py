@@ -1,7 +1,5 @@
 """Warnings and audit data collected while handling a request."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 from k8scourse.kube.apiserver.audit.log import AuditEvent

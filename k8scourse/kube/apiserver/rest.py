@@ -3,8 +3,6 @@
 Source: staging/src/k8s.io/apiserver/pkg/registry/rest/{meta,create,update,delete}.go and generic/registry/store.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The time, the author and the reason of each revision."""
 
-from __future__ import annotations
-
 from k8scourse.kube.etcd.store import Store, StoreChange
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.reasons import Code, reason_for, subject_of

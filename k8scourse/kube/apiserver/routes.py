@@ -7,8 +7,6 @@
 Source: staging/src/k8s.io/apiserver/pkg/endpoints/installer.go registerResourceHandlers
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.apiserver.request import RequestInfo
 from k8scourse.kube.kinds.registry import ResourceInfo
 from k8scourse.kube.machinery import status

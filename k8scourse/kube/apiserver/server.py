@@ -5,8 +5,6 @@ validating admission -> one write = one revision -> watchers. A patch reads and 
 Source: staging/src/k8s.io/apiserver/pkg/server/config.go DefaultBuildHandlerChain
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from k8scourse.kube.apiserver import cohabitation, listing, subresources, writing

@@ -5,8 +5,6 @@ staging/src/k8s.io/apimachinery/pkg/util/managedfields/internal/{structuredmerge
 lastappliedmanager,lastappliedupdater}.go
 """
 
-from __future__ import annotations
-
 import json
 from typing import NamedTuple
 

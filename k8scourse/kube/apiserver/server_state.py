@@ -3,8 +3,6 @@
 Handlers depend on this module instead of server.py, which imports them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import cached_property
 

@@ -6,8 +6,6 @@ Kubernetes picks at random; the simulator derives the choice from the seed, the 
 Sources: kubernetes pkg/registry/core/service/{ipallocator,portallocator}
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from ipaddress import IPv4Address, ip_address, ip_network
 

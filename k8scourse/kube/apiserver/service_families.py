@@ -5,8 +5,6 @@ The dual-stack cases matter when users apply manifests written for dual-stack cl
 Source: kubernetes pkg/registry/core/service/storage/alloc.go initIPFamilyFields
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from k8scourse.kube.apiserver.service_allocation import IPV4

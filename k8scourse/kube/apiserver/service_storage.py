@@ -3,8 +3,6 @@
 Source: kubernetes pkg/registry/core/service/storage/{storage,alloc}.go (beginCreate, beginUpdate)
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from k8scourse.kube.apiserver.request_context import RequestContext

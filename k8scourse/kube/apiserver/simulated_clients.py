@@ -1,7 +1,5 @@
 """Serves the requests of simulated curl, wget and kubectl processes."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Mapping
 from contextlib import suppress

@@ -3,8 +3,6 @@
 Source: pkg/kubeapiserver/default_storage_factory_builder.go (SpecialDefaultResourcePrefixes)
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from functools import lru_cache
 from typing import Protocol

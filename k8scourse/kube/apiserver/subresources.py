@@ -4,8 +4,6 @@ Sources: pkg/registry/core/pod/storage/{storage,eviction}.go, pkg/registry/apps/
 pkg/registry/core/namespace/storage/storage.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any, NamedTuple
 

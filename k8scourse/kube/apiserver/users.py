@@ -4,8 +4,6 @@ Sources: staging/src/k8s.io/apiserver/pkg/authentication/serviceaccount/util.go 
 endpoints/filters/impersonation/mode.go (isNodeUsername)
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from k8scourse.kube.apiserver.request import SUPERUSER, SUPERUSER_GROUPS

@@ -5,8 +5,6 @@ Events are not pushed. Consumers, whether HTTP connections or notebooks, call `p
 Sources: staging/src/k8s.io/apiserver/pkg/storage/etcd3/watcher.go and storage/cacher/cache_watcher.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from itertools import islice
 

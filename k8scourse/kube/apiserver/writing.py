@@ -4,8 +4,6 @@ Source: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/{create,update,patch
 registry/generic/registry/store.go
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Mapping
 from typing import Any

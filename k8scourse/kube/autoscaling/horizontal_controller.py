@@ -9,8 +9,6 @@ recommendations are then backfilled into its history.
 Source: pkg/controller/podautoscaler/horizontal.go
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import NamedTuple, Self
 

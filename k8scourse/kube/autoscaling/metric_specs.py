@@ -3,8 +3,6 @@
 Source: pkg/controller/podautoscaler/horizontal.go computeStatusFor*Metric
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from k8scourse.kube.autoscaling import replica_calculator as calculator

@@ -5,8 +5,6 @@ Each API is enabled when the first metric of its type is set, or by an addon.
 Sources: kubernetes-sigs/metrics-server pkg/api, kubernetes-sigs/custom-metrics-apiserver pkg/provider
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Any, Self
 

@@ -3,8 +3,6 @@
 Sources: pkg/controller/podautoscaler/metrics/client.go, staging/src/k8s.io/metrics/pkg/client
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from k8scourse.kube.autoscaling.replica_calculator import SECOND, CalculationError, NoSamplesError, Sample

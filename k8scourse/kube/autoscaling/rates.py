@@ -6,8 +6,6 @@ the replicas (or 4) per step. With any spec.behavior, windows and policies apply
 Source: pkg/controller/podautoscaler/horizontal.go
 """
 
-from __future__ import annotations
-
 import math
 from dataclasses import dataclass, field
 from typing import NamedTuple

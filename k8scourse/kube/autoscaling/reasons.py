@@ -1,7 +1,5 @@
 """The reason for an HPA's result, with the steps of its calculation as facts."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING, Any
 
 from k8scourse.kube.autoscaling import rates

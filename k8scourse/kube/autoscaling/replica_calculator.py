@@ -5,8 +5,6 @@ As in Kubernetes, quantities are integer milli-units and ratios are floats. This
 Sources: pkg/controller/podautoscaler/{replica_calculator.go,metrics/utilization.go}
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Callable, Iterable, Mapping
 from typing import NamedTuple

@@ -3,8 +3,6 @@
 Source: staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/generated.pb.go, (*LabelSelector).String
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.machinery.objects import Object
 
 

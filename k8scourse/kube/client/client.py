@@ -4,8 +4,6 @@ Each component has its own client, so authorization, admission, and the journal 
 raise the same ApiError that a user would get.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from functools import lru_cache
 from typing import Any

@@ -3,8 +3,6 @@
 Source: staging/src/k8s.io/client-go/tools/record/events_cache.go (EventAggregator, EventSourceObjectSpamFilter)
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 SECOND = 1_000_000_000

@@ -6,8 +6,6 @@ series has been idle for six minutes.
 Source: staging/src/k8s.io/client-go/tools/events/event_broadcaster.go
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 
 from k8scourse.kube.client.client import Client

@@ -6,8 +6,6 @@ identity of each node.
 Source: staging/src/k8s.io/client-go/tools/record/{event,events_cache}.go
 """
 
-from __future__ import annotations
-
 from typing import Self
 
 from k8scourse.kube.client.client import Client

@@ -7,8 +7,6 @@ computed on read instead. The node lifecycle controller uses `alive` and `last_r
 Sources: pkg/kubelet/kubelet.go (nodeLeaseDurationSeconds 40, renewed every quarter of it)
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.timestamps import format_micro_time, format_time
 

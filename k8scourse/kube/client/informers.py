@@ -7,8 +7,6 @@ component's step.
 Source: staging/src/k8s.io/client-go/tools/cache
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from typing import Any
 

@@ -4,8 +4,6 @@ These are not API objects. Scenarios, notebooks, and load models set them, and t
 them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import Any, NamedTuple
 

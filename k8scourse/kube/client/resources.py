@@ -3,8 +3,6 @@
 Sources: staging/src/k8s.io/client-go/{discovery,restmapper,metadata}
 """
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from k8scourse.errors import K8sCourseError

@@ -6,8 +6,6 @@ change, one call at a time. Like a reconcile function, they see the latest state
 Modeled on staging/src/k8s.io/client-go/tools/cache/shared_informer.go.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping
 from typing import Any
 

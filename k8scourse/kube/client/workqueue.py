@@ -7,8 +7,6 @@ dependents, and `enqueue_after` sets a timer. Queue entries are plain data, so t
 Source: staging/src/k8s.io/client-go/util/workqueue
 """
 
-from __future__ import annotations
-
 from typing import Any, ClassVar
 
 from k8scourse.kube.apiserver.refusals import error_text

@@ -1,7 +1,5 @@
 """The description of an annotation's consumer, and validators for annotation values."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from ipaddress import ip_network

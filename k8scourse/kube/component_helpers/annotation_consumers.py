@@ -4,8 +4,6 @@ Sources: kubernetes staging/src/k8s.io/api/core/v1/annotation_key_constants.go a
 https://kubernetes.io/docs/reference/labels-annotations-taints/; for programs outside Kubernetes their documentation.
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.component_helpers.annotation_consumer import (
     TEMPLATE,
     Consumer,

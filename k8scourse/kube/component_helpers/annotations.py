@@ -1,7 +1,5 @@
 """Records the reads of annotations, and looks up their readers in `annotation_consumers`."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from difflib import get_close_matches
 from typing import Any

@@ -3,8 +3,6 @@
 Source: kubernetes staging/src/k8s.io/endpointslice/{utils.go,util/controller_utils.go}
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from functools import lru_cache
 from typing import Any

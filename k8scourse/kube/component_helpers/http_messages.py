@@ -1,7 +1,5 @@
 """The requests that an application in a container receives, and its responses."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from k8scourse.kube.component_helpers.turns import Turn

@@ -3,8 +3,6 @@
 Source: kubernetes: staging/src/k8s.io/component-helpers/scheduling/corev1/nodeaffinity
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 

@@ -1,7 +1,5 @@
 """Parsing and matching of inter-pod affinity terms (kubernetes: kube-scheduler/framework AffinityTerm)."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, NamedTuple

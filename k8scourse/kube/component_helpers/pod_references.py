@@ -3,8 +3,6 @@
 Sources: pkg/api/v1/pod/util.go VisitPodSecretNames, VisitPodConfigmapNames; pkg/api/pod/util.go HasAPIObjectReference
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from k8scourse.kube.machinery.objects import Object

@@ -1,7 +1,5 @@
 """Helpers for pod status and conditions (kubernetes: pkg/api/v1/pod/util.go)."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -4,8 +4,6 @@ Sources: staging/src/k8s.io/component-helpers/auth/rbac/validation/policy_compar
 pkg/registry/rbac/validation/policy_compact.go and staging/src/k8s.io/kubectl/pkg/util/rbac/rbac.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from typing import Any
 

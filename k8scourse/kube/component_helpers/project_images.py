@@ -1,7 +1,5 @@
 """Recognition of the programs that the addons simulate, by their image in any registry."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Tells the metrics that count messages from the others."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from k8scourse.kube.machinery.fieldpath import get_path

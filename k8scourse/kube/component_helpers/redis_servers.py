@@ -1,7 +1,5 @@
 """How KEDA and redis-cli reach the lists that applications keep in Redis containers."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Protocol
 

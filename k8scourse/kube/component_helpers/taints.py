@@ -3,8 +3,6 @@
 A taint is identified by key and effect: two taints with the same key and effect but other values are the same taint.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any
 

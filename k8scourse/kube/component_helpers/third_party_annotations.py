@@ -4,8 +4,6 @@ Sources: the documentation of each; kubernetes/ingress-nginx docs/user-guide/ngi
 kubernetes/autoscaler cluster-autoscaler/FAQ.md, prometheus-community/helm-charts charts/prometheus/values.yaml.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from k8scourse.kube.component_helpers.annotation_consumer import (

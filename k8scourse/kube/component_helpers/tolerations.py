@@ -1,7 +1,5 @@
 """Matches tolerations against taints (kubernetes: staging/src/k8s.io/api/core/v1/toleration.go)."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Topology spread constraints as the scheduler reads them (kubernetes: plugins/podtopologyspread/common.go)."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any, NamedTuple
 

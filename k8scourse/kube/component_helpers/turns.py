@@ -1,7 +1,5 @@
 """Successive requests go to the backends in turn. A request's turn knows when the same choices will recur."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from math import lcm
 from typing import TypeVar

@@ -7,8 +7,6 @@ Sources: pkg/controller/volume/attachdetach/reconciler/reconciler.go,
 pkg/volume/util/operationexecutor/operation_generator.go; kubernetes-csi/external-attacher
 """
 
-from __future__ import annotations
-
 from typing import Self
 
 from k8scourse.kube.client.component import ComponentContext

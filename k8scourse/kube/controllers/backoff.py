@@ -1,7 +1,5 @@
 """Exponential backoff (staging/src/k8s.io/client-go/util/flowcontrol/backoff.go)."""
 
-from __future__ import annotations
-
 from collections.abc import Hashable
 
 

@@ -3,8 +3,6 @@
 Source: pkg/controller/clusterroleaggregation/clusterroleaggregation_controller.go
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from k8scourse.kube.client.informers import Key, Object

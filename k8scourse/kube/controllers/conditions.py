@@ -3,8 +3,6 @@
 Sources: pkg/controller/replicaset/replica_set_utils.go, pkg/controller/deployment/util/deployment_util.go
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.machinery.objects import Object
 
 

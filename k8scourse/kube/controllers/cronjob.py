@@ -3,8 +3,6 @@
 Source: pkg/controller/cronjob/cronjob_controllerv2.go
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from k8scourse.kube.client.events import object_reference

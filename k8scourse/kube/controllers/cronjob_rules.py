@@ -3,8 +3,6 @@
 Source: pkg/controller/cronjob/utils.go
 """
 
-from __future__ import annotations
-
 from datetime import UTC, datetime
 from typing import Any, NamedTuple
 

@@ -7,8 +7,6 @@ Sources: kubernetes-sigs/sig-storage-lib-external-provisioner controller/control
 syncVolume), kubernetes-csi/external-provisioner pkg/controller
 """
 
-from __future__ import annotations
-
 from hashlib import sha256
 
 from k8scourse.kube.client.events import EventRecorder

@@ -6,8 +6,6 @@ be lowered again, but not below the volume's current size.
 Source: kubernetes-csi/external-resizer pkg/controller/expand_and_recover.go, pkg/modifycontroller; KEP 1790, KEP 3751
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.client.informers import Key, Object
 from k8scourse.kube.controllers.csi_sidecar import CSISidecar
 from k8scourse.kube.controllers.vac_protection import ATTRIBUTES_CLASSES

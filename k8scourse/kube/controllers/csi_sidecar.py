@@ -1,7 +1,5 @@
 """The base class of the controllers that run as sidecars of a CSI driver."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

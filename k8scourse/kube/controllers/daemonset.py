@@ -3,8 +3,6 @@
 Source: pkg/controller/daemon/daemon_controller.go
 """
 
-from __future__ import annotations
-
 from typing import Any, Self
 
 from k8scourse.kube.client.component import ComponentContext

@@ -3,8 +3,6 @@
 Source: pkg/controller/daemon/update.go (constructHistory, cleanupHistory)
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 
 from k8scourse.kube.client.component import Component

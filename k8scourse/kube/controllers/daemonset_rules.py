@@ -3,8 +3,6 @@
 Sources: pkg/controller/daemon/daemon_controller.go (NodeShouldRunDaemonPod) and daemon/util/daemonset_util.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

@@ -3,8 +3,6 @@
 Source: pkg/controller/daemon/update.go (rollingUpdate)
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from types import MappingProxyType
 from typing import NamedTuple

@@ -3,8 +3,6 @@
 Source: pkg/controller/deployment/deployment_controller.go
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.client.informers import Key, Object
 from k8scourse.kube.controllers import deployment_messages as words
 from k8scourse.kube.controllers.deployment_recreate import recreate

@@ -3,8 +3,6 @@
 Source: pkg/controller/deployment/rollback.go
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.client.informers import Object
 from k8scourse.kube.controllers import deployment_messages as words
 from k8scourse.kube.controllers import deployment_rules as rules

@@ -3,8 +3,6 @@
 Source: pkg/controller/deployment/rolling.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from k8scourse.kube.client.informers import Object

@@ -3,8 +3,6 @@
 Source: pkg/controller/deployment/util/deployment_util.go
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 from typing import NamedTuple

@@ -3,8 +3,6 @@
 Source: pkg/controller/deployment/sync.go (sync, scale, isScalingEvent)
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from k8scourse.kube.client.informers import Object

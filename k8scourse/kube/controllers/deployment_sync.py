@@ -3,8 +3,6 @@
 Source: pkg/controller/deployment/sync.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 from contextlib import AbstractContextManager
 from typing import Any

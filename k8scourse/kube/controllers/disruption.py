@@ -3,8 +3,6 @@
 Source: pkg/controller/disruption/disruption.go
 """
 
-from __future__ import annotations
-
 from typing import Self
 
 from k8scourse.errors import K8sCourseError

@@ -3,8 +3,6 @@
 Source: pkg/controller/disruption/disruption.go, component-helpers/apps/poddisruptionbudget/helpers.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import NamedTuple
 

@@ -3,8 +3,6 @@
 Source: pkg/controller/endpoint/endpoints_controller.go, pkg/api/v1/endpoints/util.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from k8scourse.kube.client.component import ComponentContext

@@ -3,8 +3,6 @@
 Source: pkg/controller/endpointslice/endpointslice_controller.go
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.client.component import ComponentContext
 from k8scourse.kube.client.informers import Key, Object
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready, is_terminal

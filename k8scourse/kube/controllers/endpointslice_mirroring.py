@@ -3,8 +3,6 @@
 Source: pkg/controller/endpointslicemirroring/{endpointslicemirroring_controller,reconciler,utils}.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from k8scourse.kube.client.component import ComponentContext

@@ -3,8 +3,6 @@
 Source: staging/src/k8s.io/endpointslice/{reconciler,utils}.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Sequence
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple

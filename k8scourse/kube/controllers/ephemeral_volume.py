@@ -5,8 +5,6 @@ The scheduler waits for these claims. They are owned by the pod and deleted with
 Source: pkg/controller/volume/ephemeral/controller.go
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.client.informers import Key, Object
 from k8scourse.kube.client.workqueue import Controller
 from k8scourse.kube.machinery.objects import controller_of, is_controlled_by, key_of

@@ -6,8 +6,6 @@ the exception: they are rechecked when a CustomResourceDefinition changes.
 Source: pkg/controller/garbagecollector/{garbagecollector,graph_builder,operations}.go
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import NamedTuple, Self
 

@@ -3,8 +3,6 @@
 Sources: pkg/controller/garbagecollector/{graph,graph_builder}.go
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from k8scourse.kube.client.informers import Object

@@ -3,8 +3,6 @@
 Source: pkg/controller/job/job_controller.go
 """
 
-from __future__ import annotations
-
 from typing import Self
 
 from k8scourse.kube.client.component import ComponentContext

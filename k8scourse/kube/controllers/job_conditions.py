@@ -3,8 +3,6 @@
 Source: pkg/controller/job/job_controller.go (newCondition, ensureJobConditionStatus), pkg/controller/job/util/utils.go
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.client.informers import Object
 from k8scourse.kube.controllers.conditions import find_condition
 from k8scourse.kube.machinery.timestamps import format_time

@@ -3,8 +3,6 @@
 Source: pkg/controller/job/indexed_job_utils.go
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Iterable
 from typing import NamedTuple

@@ -3,8 +3,6 @@
 Source: pkg/controller/job/{pod_failure_policy,success_policy}.go
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from k8scourse.kube.client.informers import Object

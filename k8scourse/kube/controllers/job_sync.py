@@ -3,8 +3,6 @@
 Source: pkg/controller/job/job_controller.go (syncJob, manageJob)
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from k8scourse.kube.client.informers import Object

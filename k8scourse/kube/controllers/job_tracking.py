@@ -6,8 +6,6 @@ incremented.
 Source: pkg/controller/job/job_controller.go (trackJobStatusAndRemoveFinalizers), KEP-2307
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.client.component import Component
 from k8scourse.kube.client.informers import Object
 from k8scourse.kube.controllers import job_conditions as conditions

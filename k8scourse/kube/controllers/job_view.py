@@ -3,8 +3,6 @@
 Source: pkg/controller/job/job_controller.go (syncJob), pkg/controller/job/indexed_job_utils.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import Any, NamedTuple
 

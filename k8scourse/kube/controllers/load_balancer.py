@@ -6,8 +6,6 @@ in order from a documentation network (RFC 5737).
 Source: staging/src/k8s.io/cloud-provider/controllers/service/controller.go
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple, Self
 
 from k8scourse.kube.client.component import ComponentContext

@@ -6,8 +6,6 @@ simulator schedules the next sync on such a change.
 Sources: pkg/controller/namespace/namespace_controller.go, deletion/namespaced_resources_deleter.go
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Mapping
 from dataclasses import dataclass, field

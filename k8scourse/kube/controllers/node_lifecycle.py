@@ -6,8 +6,6 @@ steps.
 Source: pkg/controller/nodelifecycle/node_lifecycle_controller.go
 """
 
-from __future__ import annotations
-
 from typing import Any, Self
 
 from k8scourse.kube.client.component import Component, ComponentContext

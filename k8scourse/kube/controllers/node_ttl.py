@@ -3,8 +3,6 @@
 Source: pkg/controller/ttl/ttl_controller.go
 """
 
-from __future__ import annotations
-
 from typing import Self
 
 from k8scourse.kube.client.component import ComponentContext

@@ -7,8 +7,6 @@ Source: addPod, updatePod, deletePod, resolveControllerRef and getPodsFor... of 
 which say the same.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 
 from k8scourse.kube.client.informers import Object

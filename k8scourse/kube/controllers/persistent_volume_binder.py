@@ -3,8 +3,6 @@
 Source: pkg/controller/volume/persistentvolume/{pv_controller,pv_controller_base}.go
 """
 
-from __future__ import annotations
-
 from itertools import islice
 from typing import Any, Self
 

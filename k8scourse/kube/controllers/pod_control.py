@@ -3,8 +3,6 @@
 Source: pkg/controller/controller_utils.go (RealPodControl)
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from typing import Any
 

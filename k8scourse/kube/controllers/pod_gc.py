@@ -5,8 +5,6 @@ Collection runs on a 20 s schedule, but a pass is queued only when a change may 
 Source: pkg/controller/podgc/gc_controller.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any, Self
 

@@ -5,8 +5,6 @@ data (tools/generate/pod_template_types.py). What the API server sends to contro
 they count as absent here.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Mapping

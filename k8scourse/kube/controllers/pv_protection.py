@@ -3,8 +3,6 @@
 Source: pkg/controller/volume/pvprotection/pv_protection_controller.go
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.client.informers import Key, Object
 from k8scourse.kube.client.workqueue import Controller
 from k8scourse.kube.controllers.pvc_protection import (

@@ -3,8 +3,6 @@
 Source: pkg/controller/replicaset/replica_set.go
 """
 
-from __future__ import annotations
-
 from typing import ClassVar
 
 from k8scourse.kube.client.informers import Key, Object

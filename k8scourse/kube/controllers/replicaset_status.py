@@ -1,7 +1,5 @@
 """The status of a ReplicaSet (pkg/controller/replicaset/replica_set_utils.go)."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

@@ -3,8 +3,6 @@
 Source: pkg/controller/replication/replication_controller.go
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.client.informers import Object
 from k8scourse.kube.controllers.replicaset import ReplicaSetController
 from k8scourse.kube.machinery.labels import Selector, selector_from_set

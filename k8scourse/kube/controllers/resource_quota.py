@@ -7,8 +7,6 @@ Source: kubernetes pkg/controller/resourcequota/resource_quota_controller.go,
 staging/src/k8s.io/apiserver/pkg/quota/v1/resources.go CalculateUsage.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, Self
 

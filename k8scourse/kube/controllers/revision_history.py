@@ -6,8 +6,6 @@ hash. Each controller has its own retention rules.
 Source: pkg/controller/history/controller_history.go, pkg/controller/daemon/update.go (snapshot)
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.client.component import Component
 from k8scourse.kube.client.informers import Object
 from k8scourse.kube.controllers.ownership import controller_reference

@@ -1,7 +1,5 @@
 """Scaling of integer-or-percentage values (staging/src/k8s.io/apimachinery/pkg/util/intstr)."""
 
-from __future__ import annotations
-
 
 def scaled_value(value: int | str | None, total: int, *, round_up: bool) -> int:
     """Return an integer unchanged, a percentage scaled to *total*, or 0 for None."""

@@ -7,8 +7,6 @@ deletes the Secret along with the ServiceAccount. Pods use expiring projected to
 Source: pkg/controller/serviceaccount/tokens_controller.go
 """
 
-from __future__ import annotations
-
 from base64 import b64encode
 
 from k8scourse.kube.apiserver.tokens.claims import legacy_claims

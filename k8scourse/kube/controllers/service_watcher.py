@@ -3,8 +3,6 @@
 Source: staging/src/k8s.io/endpointslice/util/controller_utils.go (podEndpointsChanged, GetServicesToUpdate)
 """
 
-from __future__ import annotations
-
 from typing import Self
 
 from k8scourse.kube.client.component import ComponentContext

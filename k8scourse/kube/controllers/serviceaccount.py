@@ -4,8 +4,6 @@ Sources: pkg/controller/serviceaccount/serviceaccounts_controller.go,
 pkg/controller/certificates/rootcacertpublisher/publisher.go
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from k8scourse.kube.client.informers import Key, Object

@@ -3,8 +3,6 @@
 Source: pkg/controller/statefulset/stateful_set_utils.go (isClaimOwnerUpToDate, updateClaimOwnerRefForSetAndPod)
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.client.informers import Object
 from k8scourse.kube.controllers.ownership import controller_reference
 from k8scourse.kube.controllers.statefulset_rules import claim_name, ordinal_of, ordinals

@@ -3,8 +3,6 @@
 Source: pkg/controller/statefulset/stateful_set_control.go (getStatefulSetRevisions, truncateHistory)
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import NamedTuple
 

@@ -3,8 +3,6 @@
 Source: pkg/controller/statefulset/stateful_pod_control.go
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.client.component import Component
 from k8scourse.kube.client.informers import Object
 from k8scourse.kube.controllers import statefulset_claims as claims

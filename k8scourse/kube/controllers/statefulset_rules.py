@@ -3,8 +3,6 @@
 Source: pkg/controller/statefulset/stateful_set_utils.go
 """
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

@@ -3,8 +3,6 @@
 Source: pkg/controller/statefulset/stateful_set_control.go (updateStatefulSet)
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import Any, NamedTuple
 

@@ -3,8 +3,6 @@
 They are represented as ApiError because the work queue retries only on that type.
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.machinery.status import ApiError
 
 

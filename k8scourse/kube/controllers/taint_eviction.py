@@ -3,8 +3,6 @@
 Source: pkg/controller/tainteviction/taint_eviction.go
 """
 
-from __future__ import annotations
-
 from typing import Any, Self
 
 from k8scourse.kube.client.component import Component, ComponentContext

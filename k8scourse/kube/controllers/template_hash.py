@@ -4,8 +4,6 @@ Sources: pkg/controller/controller_utils.go (ComputeHash), pkg/controller/histor
 (HashControllerRevision)
 """
 
-from __future__ import annotations
-
 import json
 from functools import lru_cache
 

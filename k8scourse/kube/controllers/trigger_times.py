@@ -5,8 +5,6 @@ Proxies use it to measure network programming latency.
 Source: staging/src/k8s.io/endpointslice/util/trigger_time_tracker.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from k8scourse.kube.client.informers import Key, Object

@@ -3,8 +3,6 @@
 Source: pkg/controller/ttlafterfinished/ttlafterfinished_controller.go
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.client.informers import Key, Object
 from k8scourse.kube.client.workqueue import SECOND, Controller
 from k8scourse.kube.controllers.job_conditions import finished_condition

@@ -4,8 +4,6 @@ Sources: pkg/controller/volume/persistentvolume/pv_controller.go findDeletablePl
 cmd/kube-controller-manager/app/plugins.go (recyclers: host path and NFS)
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.storage.provisioning import provisioner_of
 

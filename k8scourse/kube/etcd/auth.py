@@ -4,8 +4,6 @@ Kubernetes does not use these: the API server's client certificate grants full a
 etcdctl has no commands for them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from k8scourse.kube.etcd import errors

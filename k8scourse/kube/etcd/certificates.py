@@ -3,8 +3,6 @@
 Source: cmd/kubeadm/app/phases/certs/certlist.go; etcd runs there with --client-cert-auth
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import Any
 

@@ -1,7 +1,5 @@
 """etcd's error messages and gRPC status codes (etcd-io/etcd: api/v3rpc/rpctypes/error.go)."""
 
-from __future__ import annotations
-
 from k8scourse.errors import K8sCourseError
 
 

@@ -1,7 +1,5 @@
 """Leases, whose keys expire unless they are kept alive (etcd-io/etcd: server/lease/lessor.go)."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field
 

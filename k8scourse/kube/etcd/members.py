@@ -1,7 +1,5 @@
 """The members of an etcd cluster as etcd lists them (etcd-io/etcd: server/etcdserver/api/membership)."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 from hashlib import blake2b

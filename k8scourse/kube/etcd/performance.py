@@ -6,8 +6,6 @@ slower of the two determines latency. Throughput grows with the number of client
 Sources: etcd.io docs: op-guide/performance, op-guide/hardware, tuning
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 REQUEST_OVERHEAD_MS = 0.4

@@ -4,8 +4,6 @@ Log entries carry no data. All members share one store, and a lagging member rea
 applied entry.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Sequence
 from typing import Self

@@ -1,7 +1,5 @@
 """etcd request and response types (etcd-io/etcd: api/etcdserverpb/rpc.proto)."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import NamedTuple
 

@@ -5,8 +5,6 @@ Every write goes through the Raft log and times out if there is no quorum.
 Sources: etcd-io/etcd: server/etcdserver/{server,v3_server}.go, server/etcdserver/apply
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable
 from dataclasses import dataclass, replace

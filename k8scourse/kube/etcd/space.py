@@ -1,7 +1,5 @@
 """Database size and quota accounting (etcd-io/etcd: server/storage/quota.go)."""
 
-from __future__ import annotations
-
 from k8scourse.kube.etcd.requests import Operation, Put, Txn
 
 DEFAULT_QUOTA = 2 * 1024**3

@@ -7,8 +7,6 @@ Both the API server (kube/apiserver/storage.py) and direct etcd clients (transac
 multi-member cluster, the Raft group (replication.py) must commit each write first.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Iterator
 from heapq import merge

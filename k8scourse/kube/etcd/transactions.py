@@ -3,8 +3,6 @@
 All checks run before the first write, so transactions are atomic.
 """
 
-from __future__ import annotations
-
 import operator
 from collections.abc import Callable, Collection, Iterable, Iterator
 from dataclasses import replace

@@ -3,8 +3,6 @@
 A watch sees every change of its keys once, in order, and a revision as a whole; or it is canceled.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from k8scourse.kube.etcd.requests import KeyRange, KeyValuePair

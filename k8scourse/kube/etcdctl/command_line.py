@@ -3,8 +3,6 @@
 Commands, flags and help are defined in data/etcdctl.json and data/etcdutl.json.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import shlex

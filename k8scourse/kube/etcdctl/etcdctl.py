@@ -1,7 +1,5 @@
 """etcdctl 3.6: the client of a running cluster (etcd-io/etcd: etcdctl/ctlv3)."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass
 from functools import partial

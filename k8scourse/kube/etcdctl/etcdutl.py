@@ -1,7 +1,5 @@
 """etcdutl 3.6: works on files, not on a running cluster (etcd-io/etcd: etcdutl)."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping, Sequence
 from posixpath import normpath

@@ -1,7 +1,5 @@
 """Differences between the simulated and the real etcd, used to generate the fidelity page."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 ETCDCTL = ("auth", "check", "completion", "elect", "lease", "lock", "make-mirror", "role", "user")

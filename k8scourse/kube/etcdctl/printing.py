@@ -1,7 +1,5 @@
 """The output formats of etcd's commands: simple, json, fields and table (etcdctl/ctlv3/command/printer*.go)."""
 
-from __future__ import annotations
-
 import base64
 import json
 import re

@@ -1,7 +1,5 @@
 """The context of an etcdctl command: the cluster, the arguments and the output format."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import dataclass
 from typing import Any, Protocol, TypeVar

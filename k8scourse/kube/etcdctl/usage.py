@@ -1,7 +1,5 @@
 """Help output for etcdctl (pkg/cobrautl/help.go) and etcdutl (cobra's default format)."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Mapping, Sequence
 

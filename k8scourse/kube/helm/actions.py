@@ -3,8 +3,6 @@
 Source: helm/helm, pkg/action/{install,upgrade,rollback,uninstall}.go.
 """
 
-from __future__ import annotations
-
 import posixpath
 import re
 from base64 import b64encode

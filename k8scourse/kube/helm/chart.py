@@ -3,8 +3,6 @@
 Source: helm/helm, pkg/chart/v2/loader and pkg/chart/v2/metadata.go.
 """
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections import Counter

@@ -1,7 +1,5 @@
 """Reads Helm's commands and flags from commands.yaml, and formats their help."""
 
-from __future__ import annotations
-
 from functools import cache
 from importlib.resources import files
 from typing import Any

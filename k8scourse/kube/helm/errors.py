@@ -1,7 +1,5 @@
 """Helm's errors."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 

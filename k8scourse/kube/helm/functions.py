@@ -3,8 +3,6 @@
 Source: helm/helm, pkg/engine/funcs.go and engine.go.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Callable, Iterator

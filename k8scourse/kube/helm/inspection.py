@@ -3,8 +3,6 @@
 Source: helm/helm, pkg/cmd/{template,lint,show}.go.
 """
 
-from __future__ import annotations
-
 import re
 from fnmatch import fnmatchcase
 

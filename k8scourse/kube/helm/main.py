@@ -1,7 +1,5 @@
 """Helm's entry point. It shares kubectl's client, so its requests pass the same guard and the same authorization."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from k8scourse.kube.helm import actions, chart, command_table, inspection, reports, repository

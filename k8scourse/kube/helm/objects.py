@@ -3,8 +3,6 @@
 Source: helm/helm, pkg/kube/client.go and pkg/action/validate.go.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import replace
 

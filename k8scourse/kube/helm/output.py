@@ -1,7 +1,5 @@
 """Helm's tables, and its JSON and YAML output."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from itertools import zip_longest
 from typing import Any

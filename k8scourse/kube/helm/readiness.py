@@ -3,8 +3,6 @@
 Source: helm/helm, pkg/kube/statuswait.go, and the rules of kstatus in fluxcd/cli-utils, pkg/kstatus/status.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

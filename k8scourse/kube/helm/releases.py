@@ -3,8 +3,6 @@
 Source: helm/helm, pkg/storage and pkg/storage/driver/secrets.go.
 """
 
-from __future__ import annotations
-
 import json
 import re
 import zlib

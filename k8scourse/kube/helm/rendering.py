@@ -3,8 +3,6 @@
 Source: helm/helm, pkg/engine and pkg/release/v1/util.
 """
 
-from __future__ import annotations
-
 import posixpath
 import re
 from base64 import b64encode

@@ -3,8 +3,6 @@
 Source: helm/helm, pkg/cmd/{list,history,status,get_values}.go.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from datetime import UTC, datetime
 from typing import Any

@@ -1,7 +1,5 @@
 """The chart repository that comes with the simulator, and the commands that manage and search repositories."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import cache
 from typing import Any

@@ -3,8 +3,6 @@
 Source: helm/helm, pkg/cli/values/options.go, pkg/strvals/parser.go and pkg/chart/common/util/coalesce.go.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from typing import Any

@@ -4,8 +4,6 @@ A web page can reach a loopback port, but it cannot know the token or forge the 
 access decisions are left to the API server.
 """
 
-from __future__ import annotations
-
 import secrets
 from collections.abc import Mapping
 from typing import NamedTuple

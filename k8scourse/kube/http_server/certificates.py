@@ -3,8 +3,6 @@
 client-go does not send tokens over plain HTTP, so even a loopback server needs TLS.
 """
 
-from __future__ import annotations
-
 import ssl
 
 import trustme

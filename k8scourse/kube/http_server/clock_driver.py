@@ -4,8 +4,6 @@ The clock either follows the wall clock, or advances from event to event only wh
 log or polling.
 """
 
-from __future__ import annotations
-
 import time
 from collections.abc import Iterator
 from contextlib import contextmanager

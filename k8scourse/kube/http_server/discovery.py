@@ -6,8 +6,6 @@ change when custom resources are added or removed.
 Sources: apiserver/pkg/endpoints/discovery/aggregated/etag.go and vendor/k8s.io/kube-openapi/pkg/handler3/handler.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any

@@ -1,7 +1,5 @@
 """Synchronized access to the cluster for the HTTP handlers, with request logging."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Callable
 from typing import Protocol, TypeVar

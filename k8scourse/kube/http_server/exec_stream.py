@@ -10,8 +10,6 @@ Sources: staging/src/k8s.io/apiserver/pkg/util/proxy/{websocket,streamtranslator
 staging/src/k8s.io/client-go/tools/remotecommand/websocket.go
 """
 
-from __future__ import annotations
-
 import asyncio
 import json
 from contextlib import suppress

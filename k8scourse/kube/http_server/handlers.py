@@ -1,7 +1,5 @@
 """Plain requests, watches and logs over HTTP."""
 
-from __future__ import annotations
-
 import asyncio
 from http import HTTPStatus
 from typing import Any

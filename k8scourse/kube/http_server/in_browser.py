@@ -1,7 +1,5 @@
 """A fallback for `Cluster.serve` in the browser, which cannot open ports."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 

@@ -1,7 +1,5 @@
 """The generated kubeconfig, with the server's address, CA certificate and token."""
 
-from __future__ import annotations
-
 import base64
 import os
 import tempfile

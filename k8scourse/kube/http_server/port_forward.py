@@ -7,8 +7,6 @@ Sources: staging/src/k8s.io/client-go/tools/portforward/{portforward,tunneling_d
 staging/src/k8s.io/kubelet/pkg/cri/streaming/portforward/httpstream.go
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass, replace
 from http import HTTPStatus

@@ -6,8 +6,6 @@ decoded using the JSON schemas and a table of field numbers (data/protobuf.json)
 Source: staging/src/k8s.io/apimachinery/pkg/runtime/serializer/protobuf/protobuf.go and the generated.proto files
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from functools import cache, lru_cache

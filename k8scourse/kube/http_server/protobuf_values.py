@@ -3,8 +3,6 @@
 Sources: apimachinery/pkg/apis/meta/v1/{time_proto,micro_time_proto}.go, util/intstr and api/resource
 """
 
-from __future__ import annotations
-
 from base64 import b64encode
 from collections.abc import Callable, Mapping
 from typing import Any

@@ -1,7 +1,5 @@
 """A bounded log of resource requests from external clients."""
 
-from __future__ import annotations
-
 from collections import deque
 from typing import NamedTuple
 

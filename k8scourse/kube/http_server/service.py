@@ -1,7 +1,5 @@
 """Serves a cluster over HTTPS in a background thread and writes a kubeconfig for it."""
 
-from __future__ import annotations
-
 import asyncio
 import atexit
 import os

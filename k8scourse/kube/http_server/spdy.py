@@ -3,8 +3,6 @@
 Source: SPDY Protocol, Draft 3.1, sections 2.2 and 2.6
 """
 
-from __future__ import annotations
-
 import struct
 import zlib
 from collections.abc import Iterator

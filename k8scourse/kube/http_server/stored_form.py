@@ -4,8 +4,6 @@ Sources: pkg/kubeapiserver/default_storage_factory_builder.go;
 staging/src/k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1/conversion.go
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.http_server.protobuf_writing import as_json, encode_protobuf
 from k8scourse.kube.machinery.objects import Object
 

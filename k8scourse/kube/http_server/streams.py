@@ -1,7 +1,5 @@
 """Watch and log streams, which are read in chunks while holding the cluster lock."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import replace
 from typing import Any, NamedTuple, Protocol

@@ -1,7 +1,5 @@
 """The line discipline of a container's terminal, for clients that send raw keystrokes."""
 
-from __future__ import annotations
-
 import codecs
 import re
 from collections import deque

@@ -4,8 +4,6 @@ Sources: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/negotiation/negotia
 staging/src/k8s.io/apimachinery/pkg/util/net/http.go NewWarningHeader
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import Any
 from urllib.parse import unquote

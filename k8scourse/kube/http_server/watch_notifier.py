@@ -1,7 +1,5 @@
 """Notifies open streams of writes from any thread, coalescing many writes into one event loop wakeup."""
 
-from __future__ import annotations
-
 import asyncio
 from collections.abc import Iterator
 from contextlib import contextmanager

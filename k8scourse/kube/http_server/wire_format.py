@@ -3,8 +3,6 @@
 Source: the methods Unmarshal and skipGenerated that gogo/protobuf generates (k8s.io/api/core/v1/generated.pb.go).
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from k8scourse.errors import K8sCourseError

@@ -7,8 +7,6 @@ client that really sends the request then calls `Processes.deliver`. KEDA and `r
 the service `RedisServers`.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass

@@ -5,8 +5,6 @@ of an image that is built here cannot be pulled, and neither can a misspelling o
 assumed to exist: it keeps running, is ready immediately, and stops immediately on SIGTERM.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass, replace

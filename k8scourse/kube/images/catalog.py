@@ -1,7 +1,5 @@
 """A catalog of well-known images, with their sizes, ports and output."""
 
-from __future__ import annotations
-
 import math
 import re
 from collections.abc import Mapping

@@ -4,8 +4,6 @@ Ports come from the cluster configuration (`listens`) or the image catalog. Any 
 every port, because a container's `ports` field is only informational.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from posixpath import basename, dirname, normpath

@@ -3,8 +3,6 @@
 Sources: execve(2), ld.so(8)
 """
 
-from __future__ import annotations
-
 from posixpath import basename, dirname
 from typing import NamedTuple
 

@@ -4,8 +4,6 @@ All other images are assumed to exist. Because new versions are released often, 
 it is far above the latest known one.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from difflib import SequenceMatcher, get_close_matches

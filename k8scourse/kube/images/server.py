@@ -1,7 +1,5 @@
 """What the server of a catalog image needs in order to start."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass

@@ -3,8 +3,6 @@
 Source: opencontainers/runc libcontainer/standard_init_linux.go, which looks it up as Go's exec.LookPath does
 """
 
-from __future__ import annotations
-
 import json
 from difflib import SequenceMatcher
 from functools import cache, lru_cache

@@ -1,7 +1,5 @@
 """Detects the requests that a process repeats in a loop."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import replace
 from itertools import islice

@@ -3,8 +3,6 @@
 Source: containerd pkg/oci/spec_opts.go (WithUser, WithUserID, WithUsername, WithAdditionalGIDs)
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import lru_cache
 

@@ -6,8 +6,6 @@ current API versions, this changes only the fields handled here.
 Source: pkg/apis/core/v1/conversion.go, pkg/apis/apps/v1/conversion.go.
 """
 
-from __future__ import annotations
-
 import base64
 from collections.abc import Callable, Mapping
 from typing import Any

@@ -1,7 +1,5 @@
 """The allowed values of API enum fields (`+enum` types)."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping, Sequence
 from functools import lru_cache

@@ -4,8 +4,6 @@ Sources: staging/src/k8s.io/apimachinery/pkg/runtime/conversion.go DefaultMetaV1
 pkg/apis/{core,batch,certificates,resource}/v1/conversion.go
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.kinds.registry import ResourceInfo
 
 _PLAIN = "field label not supported: {field}"

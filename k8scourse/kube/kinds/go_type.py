@@ -5,8 +5,6 @@ A type expression from schemas.json, such as '*int64', '[]core/v1.Container' or
 type's name in messages.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from functools import lru_cache

@@ -4,8 +4,6 @@ The built-in kinds are those a kube-apiserver 1.36 serves by default (data/disco
 Registry; custom resources are registered in it, so that a fork of the cluster can know other kinds than its parent.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator, Mapping

@@ -4,8 +4,6 @@ The data (data/schemas.json) is parsed once per process and never changes; types
 A TypeSchema also serves as the schema of a strategic merge patch (machinery's PatchSchema).
 """
 
-from __future__ import annotations
-
 import gzip
 import json
 from collections.abc import Mapping

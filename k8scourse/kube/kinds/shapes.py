@@ -4,8 +4,6 @@ Sources: k8s.io/kube-openapi/pkg/schemaconv/smd.go (from OpenAPI to shapes), sig
 schema/elements.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field
 from functools import cache, lru_cache

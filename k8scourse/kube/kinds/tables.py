@@ -4,8 +4,6 @@ Kubernetes: pkg/printers/internalversion/printers.go AddHandlers (columns), apis
 asTable (rows). The server always sends every column; kubectl leaves those of priority 1 to `-o wide`.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import Any, NamedTuple, Protocol
 

@@ -1,7 +1,5 @@
 """kubectl's API client, which works with any request handler."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Mapping
 from dataclasses import replace

@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/run/run.go handleAttachPod, waitForPod.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready

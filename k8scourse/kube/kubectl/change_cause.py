@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/cli-runtime/pkg/genericclioptions/record_flags.go.
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.apiserver.request import MERGE_PATCH
 from k8scourse.kube.kubectl.resource_builder import Info
 from k8scourse.kube.kubectl.session import Session

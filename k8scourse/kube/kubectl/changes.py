@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/set/helper.go CalculatePatches.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from k8scourse.kube.apiserver.request import MERGE_PATCH, STRATEGIC_MERGE_PATCH

@@ -4,8 +4,6 @@ The behavior and error messages follow github.com/spf13/pflag (flag.go parseArgs
 (command.go Find, stripFlags).
 """
 
-from __future__ import annotations
-
 import csv
 import re
 import shlex

@@ -4,8 +4,6 @@ The flags are those of kubectl 1.36. Each has the form `name/short:kind=default[
 `command_line.flag_table` parses.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import lru_cache
 

@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/debug/profiles.go.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 
 from k8scourse.kube.machinery.objects import Object

@@ -4,8 +4,6 @@ Kubernetes: client-go/restmapper (discovery.go, shortcut.go, category_expansion.
 (priority.go) and cli-runtime/pkg/resource/builder.go mappingFor.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from typing import Any, NamedTuple
 

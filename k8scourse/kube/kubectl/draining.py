@@ -6,8 +6,6 @@ PodDisruptionBudget blocks an eviction.
 Source: staging/src/k8s.io/kubectl/pkg/drain/drain.go and filters.go.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass
 from functools import partial

@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/set/env (env_parse.go, env_resolve.go), pkg/cmd/set/helper.go.
 """
 
-from __future__ import annotations
-
 import base64
 
 from k8scourse.kube.component_helpers.pod_requests import parse_resources

@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/util/helpers.go checkErr, StandardErrorMessage, AddSourceToErr.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 

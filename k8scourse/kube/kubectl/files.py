@@ -1,7 +1,5 @@
 """The files and URLs on a command line, resolved by a workspace and with kubectl's error messages."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from fnmatch import fnmatchcase
 from pathlib import PurePath

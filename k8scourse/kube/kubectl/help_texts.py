@@ -1,7 +1,5 @@
 """The `--help` output, built from the command table and the descriptions in help.yaml."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from functools import cache
 from importlib.resources import files

@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/polymorphichelpers (history.go, rollback.go), pkg/util/deployment.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from k8scourse.kube.kinds.validation.equality import semantic_equal

@@ -1,7 +1,5 @@
 """kubectl as a process in a container."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass

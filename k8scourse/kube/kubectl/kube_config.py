@@ -4,8 +4,6 @@ It lives as long as its cluster, and `kubectl config` changes it. There is one c
 and any number of users with tokens.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field, replace
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The kubectl entry point, which runs a command line and returns its Output."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Generator, Sequence
 from contextlib import closing, suppress
 from functools import partial

@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/helpers.go ParseToLabelSelector.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from k8scourse.kube.kubectl.errors import KubectlError

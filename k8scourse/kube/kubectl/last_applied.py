@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/util/apply.go.
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.kinds.schemas import Schemas
 from k8scourse.kube.kubectl.typed_objects import in_struct_order
 from k8scourse.kube.machinery import unstructured

@@ -1,7 +1,5 @@
 """Read manifests as kubectl does, tracking the source location of each field."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import Any, NamedTuple
 

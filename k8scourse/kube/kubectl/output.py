@@ -1,7 +1,5 @@
 """The result of a kubectl command: output, exit code and API responses."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple, Protocol
 

@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/util/override_options.go, helpers.go Merge.
 """
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/generate/generate.go ParseLabels, pkg/polymorphichelpers MakeLabels.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from k8scourse.kube.kubectl.errors import KubectlError

@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/util/podcmd/podcmd.go, pkg/polymorphichelpers/helpers.go.
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready, is_terminating
 from k8scourse.kube.kubectl.errors import KubectlError
 from k8scourse.kube.kubectl.pod_templates import go_type

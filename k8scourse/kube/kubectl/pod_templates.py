@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/polymorphichelpers/updatepodspec.go, pkg/cmd/set/helper.go.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 
 from k8scourse.kube.kubectl.errors import KubectlError

@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/apply/prune.go, pkg/util/prune/prune.go.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from typing import Any
 

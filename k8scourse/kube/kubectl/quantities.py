@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/generate/versioned/run.go populateResourceListV1.
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.kubectl.errors import KubectlError
 from k8scourse.kube.machinery import quantity
 

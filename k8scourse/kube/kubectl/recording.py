@@ -1,7 +1,5 @@
 """Tells the shell's record which parts of objects a command puts out."""
 
-from __future__ import annotations
-
 from k8scourse.kube.kubectl.printers.objects import JsonPrinter, NamePrinter, ObjectPrinter, YamlPrinter
 from k8scourse.kube.kubectl.session import Session
 from k8scourse.kube.machinery.fieldpath import all_fields

@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/cli-runtime/pkg/resource/builder.go and visitor.go.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator
 from dataclasses import dataclass, field, replace
 from typing import Any, NoReturn

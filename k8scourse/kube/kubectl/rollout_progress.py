@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/polymorphichelpers/rollout_status.go.
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.kubectl.errors import KubectlError
 from k8scourse.kube.kubectl.history import revision_of
 from k8scourse.kube.machinery.go_format import go_quote

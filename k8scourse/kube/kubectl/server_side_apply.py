@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/apply/apply.go, staging/src/k8s.io/client-go/util/csaupgrade.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from k8scourse.kube.apiserver.request import APPLY_PATCH, JSON_PATCH

@@ -1,7 +1,5 @@
 """The context of one kubectl invocation: arguments, API client, terminal, and clock."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from typing import Any, Protocol

@@ -1,7 +1,5 @@
 """Simulator notes for API responses that would otherwise differ from a real cluster without saying so."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping
 from typing import Any
 

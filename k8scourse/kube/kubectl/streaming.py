@@ -1,7 +1,5 @@
 """Support for commands that keep running. They are generators of events, so a terminal can drive them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from contextlib import closing
 

@@ -5,8 +5,6 @@ Objects read from files or returned by `get` are maps in kubectl, so their keys 
 Source: encoding/json on the structs of staging/src/k8s.io/api.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from k8scourse.kube.kinds.schemas import FieldSchema, Schemas, TypeSchema

@@ -1,7 +1,5 @@
 """Makes `get` and `describe` fail on the copy of a real cluster if that cluster may have other objects to show."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from k8scourse.kube.kubectl.errors import UnknownOutcomeError

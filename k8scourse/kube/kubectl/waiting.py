@@ -1,7 +1,5 @@
 """How a command waits for the cluster: until its own timeout or the simulator's limit, with chances to press Ctrl-C."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Generator
 from typing import TypeVar
 

@@ -4,8 +4,6 @@ A request from a terminal or an exec command is stored when it is sent. Those fr
 of containers are computed when the log is read.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Iterator
 from http import HTTPStatus

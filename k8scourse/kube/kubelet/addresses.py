@@ -1,7 +1,5 @@
 """Pod IP allocation from the node's pod CIDR. hostNetwork pods use the node's IP."""
 
-from __future__ import annotations
-
 from collections.abc import Container, Iterator
 from functools import lru_cache
 from ipaddress import IPv4Network, IPv6Network, ip_network

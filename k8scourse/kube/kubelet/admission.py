@@ -7,8 +7,6 @@ controller creates a replacement.
 Source: pkg/kubelet/lifecycle/predicate.go and pkg/scheduler/eventhandlers.go AdmissionCheck
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Mapping
 from typing import Any
 

@@ -4,8 +4,6 @@ An adopted Pod rests: the kubelet leaves its status alone until something change
 other Pod.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 
 from k8scourse.kube.client.informers import Informers

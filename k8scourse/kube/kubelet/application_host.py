@@ -1,7 +1,5 @@
 """Gives an application the variables, files and network of its container, and collects what it writes."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from contextlib import suppress

@@ -1,7 +1,5 @@
 """Runs the applications of `images/application.py` in containers."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from http import HTTPStatus
 from typing import TYPE_CHECKING, NamedTuple

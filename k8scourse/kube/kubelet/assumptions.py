@@ -1,7 +1,5 @@
 """Lists the assumptions that the simulator makes about a container, other than those about its commands."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from http import HTTPStatus

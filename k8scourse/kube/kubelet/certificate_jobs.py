@@ -3,8 +3,6 @@
 Source: https://github.com/kubernetes/ingress-nginx images/kube-webhook-certgen (cmd/create.go, pkg/k8s/k8s.go)
 """
 
-from __future__ import annotations
-
 import base64
 from collections.abc import Sequence
 

@@ -6,8 +6,6 @@ within 90 s (a one-minute period plus up to 30 s of jitter).
 Sources: pkg/kubelet/kubelet.go (syncFrequency 1m), pkg/kubelet/pod_workers.go workerResyncIntervalJitterFactor
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from zlib import crc32
 

@@ -3,8 +3,6 @@
 Source: pkg/kubelet/kuberuntime/kuberuntime_gc.go (evictContainers)
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from dataclasses import dataclass
 

@@ -3,8 +3,6 @@
 Source: pkg/kubelet/kubelet_pods.go convertToAPIContainerStatuses
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 from hashlib import sha256
 

@@ -1,7 +1,5 @@
 """Dependencies shared by the kubelet's components: the clock, informers, event recorder and processes."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from k8scourse.kube.client.component import ComponentContext

@@ -4,8 +4,6 @@ Sources: pkg/kubelet/kubelet_pods.go makeEnvironmentVariables, pkg/kubelet/envva
 pkg/api/v1/resource/helpers.go ExtractContainerResourceValue
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping, Sequence
 

@@ -1,7 +1,5 @@
 """Names the setting behind an error that a container's program, its probe or the runtime has printed."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from itertools import pairwise

@@ -4,8 +4,6 @@ With kubeadm, etcd listens on 127.0.0.1 and the control plane node's IP, and req
 CA. A backup pod therefore needs that IP or hostNetwork on that node, plus the certificate directory.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterable, Sequence
 from functools import partial

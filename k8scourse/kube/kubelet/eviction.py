@@ -5,8 +5,6 @@ A node is checked only after its usage has risen and while it is under pressure,
 Source: pkg/kubelet/eviction/eviction_manager.go, helpers.go
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Mapping
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Finds the failing request of a container's process, and tests whether the process depends on it."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection, Hashable, Iterator, Mapping
 from contextlib import suppress

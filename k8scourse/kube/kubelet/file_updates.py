@@ -4,8 +4,6 @@ The writes of exec commands, of exited containers and of the kubelet are recorde
 running container are computed when the reader needs them, so that they cost nothing while nobody looks.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from heapq import merge

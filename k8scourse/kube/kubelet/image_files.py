@@ -5,8 +5,6 @@ be created below it. If it is *unlisted*, a real container probably has it, so r
 path cannot be read, but is assumed to be a directory if a process creates a file in it.
 """
 
-from __future__ import annotations
-
 import re
 from functools import cache
 from posixpath import basename, dirname, join

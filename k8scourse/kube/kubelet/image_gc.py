@@ -4,8 +4,6 @@ Sources: pkg/kubelet/images/image_gc_manager.go, pkg/kubelet/apis/config/validat
 pkg/kubelet/kubelet.go (StartGarbageCollection)
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass
 from typing import NamedTuple

@@ -6,8 +6,6 @@ is pulled or released while the disk is over its threshold.
 Sources: pkg/kubelet/images/image_gc_manager.go, pkg/kubelet/nodestatus/setters.go (Images)
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping
 from typing import NamedTuple
 

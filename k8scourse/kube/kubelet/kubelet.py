@@ -3,8 +3,6 @@
 Source: pkg/kubelet/kubelet.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from functools import partial
 from typing import Self

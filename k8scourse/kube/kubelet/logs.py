@@ -4,8 +4,6 @@ Sources: pkg/kubelet/kubelet_pods.go validateContainerLogStatus, staging/src/k8s
 containerd internal/cri/server/container_exec.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from k8scourse.kube.kubelet import messages

@@ -5,8 +5,6 @@ pkg/kubelet/kuberuntime/kuberuntime_manager.go (doBackOff), pkg/kubelet/lifecycl
 pkg/probe, pkg/kubelet/active_deadline.go, pkg/kubelet/kubelet_pods.go, containerd internal/cri
 """
 
-from __future__ import annotations
-
 PULLING = 'Pulling image "{image}"'
 PULLED = 'Successfully pulled image "{image}" in {took} ({waited} including waiting). Image size: {size} bytes.'
 PRESENT = 'Container image "{image}" already present on machine and can be accessed by the pod'

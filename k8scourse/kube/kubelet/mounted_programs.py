@@ -1,7 +1,5 @@
 """Resolves executables that volume mounts provide or hide."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 

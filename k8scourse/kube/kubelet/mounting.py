@@ -4,8 +4,6 @@ Sources: pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go
 pkg/volume/util/operationexecutor/operation_generator.go GenerateMountVolumeFunc
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import NamedTuple
 

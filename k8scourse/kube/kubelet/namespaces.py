@@ -1,7 +1,5 @@
 """What a container sees in its PID, network and mount namespaces."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 
 from k8scourse.kube.client.informers import Informers

@@ -1,7 +1,5 @@
 """Records kubelet events as the user of the node on which they occur."""
 
-from __future__ import annotations
-
 from k8scourse.kube.client.client import Client
 from k8scourse.kube.client.events import EventRecorder
 from k8scourse.simulation.engine import Engine

@@ -6,8 +6,6 @@ until a pod creates them.
 Source: pkg/volume/hostpath/host_path.go checkType, containerd internal/cri/opts/spec_linux_opts.go WithMounts
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from hashlib import md5
 

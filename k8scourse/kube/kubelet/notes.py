@@ -1,7 +1,5 @@
 """Collects what the simulator assumes about containers, so that terminals and views can show it."""
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Iterable, Iterator
 
 from k8scourse.kube.component_helpers.pod_references import claim_name

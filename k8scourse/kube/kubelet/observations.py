@@ -4,8 +4,6 @@ A container's observed behavior also holds for a new container with the same set
 unless it failed in the export: then its outcome is unknown.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable, Mapping

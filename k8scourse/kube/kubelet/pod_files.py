@@ -3,8 +3,6 @@
 Sources: pkg/kubelet/kubelet_pods.go managedHostsFileContent, pkg/kubelet/network/dns/dns.go
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.kubelet.runtime import PodRuntime
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking.dns import CLUSTER_DNS, full_host_name, host_name, resolver_of, short_host_name

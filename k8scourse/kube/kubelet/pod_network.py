@@ -5,8 +5,6 @@ Each response is stored with the time from which it applies. When the cluster ch
 (`Kubelet.network_changed`) and recomputes the processes whose responses changed.
 """
 
-from __future__ import annotations
-
 import json
 import math
 import re

@@ -3,8 +3,6 @@
 Sources: pkg/probe/{http,tcp,grpc,exec}, pkg/kubelet/prober/prober.go, pkg/kubelet/lifecycle/handlers.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 

@@ -6,8 +6,6 @@ no simulation steps.
 Sources: pkg/kubelet/prober/{worker,prober_manager}.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from k8scourse.kube.kubelet import messages

@@ -4,8 +4,6 @@ These are computed on demand from the pod, the image and the time since the cont
 interprets the commands; this module supplies their environment and persists their writes.
 """
 
-from __future__ import annotations
-
 import re
 from bisect import bisect_left
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence

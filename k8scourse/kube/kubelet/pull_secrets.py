@@ -3,8 +3,6 @@
 Sources: pkg/credentialprovider/secrets/secrets.go, pkg/credentialprovider/keyring.go
 """
 
-from __future__ import annotations
-
 import base64
 import json
 from collections.abc import Iterator

@@ -3,8 +3,6 @@
 Source: pkg/kubelet/images/image_manager.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from urllib.parse import quote
 

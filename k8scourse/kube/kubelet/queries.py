@@ -1,7 +1,5 @@
 """Access to containers' logs, command lines, environments and files, and to exec."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Mapping, Sequence
 from posixpath import basename

@@ -1,7 +1,5 @@
 """The kubelet's reasons that take more than a line to put together. The branches that decide call these functions."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Iterator

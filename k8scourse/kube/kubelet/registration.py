@@ -3,8 +3,6 @@
 Source: pkg/kubelet/kubelet_node_status.go, pkg/kubelet/nodestatus/setters.go
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.apiserver.admission.node_restriction_labels import forbidden_labels
 from k8scourse.kube.apiserver.request import SUPERUSER, SUPERUSER_GROUPS
 from k8scourse.kube.client.client import Client

@@ -3,8 +3,6 @@
 Source: pkg/kubelet/status/status_manager.go
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.client.client import Client
 from k8scourse.kube.kubelet.addresses import host_ip
 from k8scourse.kube.kubelet.dependencies import KUBELET, Dependencies

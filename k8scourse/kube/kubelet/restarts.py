@@ -4,8 +4,6 @@ Sources: pkg/kubelet/kuberuntime/kuberuntime_manager.go doBackOff,
 staging/src/k8s.io/client-go/util/flowcontrol/backoff.go
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.kubelet.runtime import TERMINATED, ContainerRuntime
 
 SECOND = 1_000_000_000

@@ -3,8 +3,6 @@
 The API status is derived from this state, so external status updates do not affect the kubelet.
 """
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Iterable, Mapping
 from dataclasses import dataclass, field, fields, replace
 from functools import lru_cache

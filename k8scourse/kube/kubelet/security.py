@@ -3,8 +3,6 @@
 Source: pkg/kubelet/kuberuntime/security_context_others.go verifyRunAsNonRoot
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.images.image import Image
 from k8scourse.kube.kubelet import messages
 from k8scourse.kube.kubelet.dependencies import full_name

@@ -6,8 +6,6 @@ token on read, as the API server would have issued it at the last refresh.
 Sources: pkg/kubelet/token/token_manager.go, pkg/volume/projected/projected.go collectData
 """
 
-from __future__ import annotations
-
 from functools import lru_cache
 from hashlib import sha256
 

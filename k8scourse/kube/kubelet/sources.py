@@ -6,8 +6,6 @@ next sync. Old versions are pinned only when the object changes.
 Sources: pkg/kubelet/kubelet_pods.go makeEnvironmentVariables, pkg/volume/{configmap,secret}, pkg/kubelet/kubelet.go
 """
 
-from __future__ import annotations
-
 from base64 import b64decode
 from collections.abc import Iterator, Mapping
 

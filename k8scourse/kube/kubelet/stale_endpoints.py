@@ -4,8 +4,6 @@ The kubelet and the proxies learn of a deletion independently, so a container ca
 still sent to it. A preStop hook that sleeps closes this gap.
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.client.component import ComponentContext
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.well_known import SERVICE_NAME_LABEL

@@ -3,8 +3,6 @@
 Source: pkg/kubelet/kuberuntime/kuberuntime_container.go startContainer
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from hashlib import sha256
 

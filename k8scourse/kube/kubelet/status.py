@@ -3,8 +3,6 @@
 Sources: pkg/kubelet/kubelet_pods.go getPhase, pkg/kubelet/status/generate.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from operator import itemgetter
 

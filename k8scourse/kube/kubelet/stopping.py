@@ -3,8 +3,6 @@
 Sources: pkg/kubelet/kuberuntime/{kuberuntime_container.go killContainer,kuberuntime_termination_order.go}
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.component_helpers.pod_requests import is_sidecar
 from k8scourse.kube.images.behavior import process_of
 from k8scourse.kube.kubelet import messages

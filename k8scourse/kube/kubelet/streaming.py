@@ -1,7 +1,5 @@
 """Processes that stay connected to a client: interactive exec, attach, followed logs and port forwarding."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import closing

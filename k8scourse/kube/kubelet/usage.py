@@ -1,7 +1,5 @@
 """The CPU and memory that containers use, computed when they are read (see docs/fidelity.md)."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator
 from functools import cached_property

@@ -3,8 +3,6 @@
 Source: containerd internal/cri/server/container_create.go, pkg/oci/spec_opts.go
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 

@@ -3,8 +3,6 @@
 Sources: pkg/volume/{configmap,secret,downwardapi,projected}, pkg/kubelet/kubelet_pods.go makeMounts
 """
 
-from __future__ import annotations
-
 import re
 
 from k8scourse.kube.client.informers import Informers

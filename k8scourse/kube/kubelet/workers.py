@@ -5,8 +5,6 @@ Each sync performs the actions that are currently possible and schedules timers 
 Source: pkg/kubelet/kuberuntime/kuberuntime_manager.go computePodActions, SyncPod, doBackOff
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.component_helpers.container_restart import container_should_restart, matching_restart_rule
 from k8scourse.kube.component_helpers.pod_references import claim_names
 from k8scourse.kube.component_helpers.pod_requests import is_sidecar

@@ -3,8 +3,6 @@
 Sources: pkg/kubelet/kubelet_pods.go makeMounts, containerd internal/cri/opts (mounts of every container)
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from posixpath import dirname
 from stat import S_ISGID

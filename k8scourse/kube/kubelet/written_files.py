@@ -4,8 +4,6 @@ A process's writes are computed lazily from its command (kube/shell/). They are 
 process exits or before the files are read, so that other pods see them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 

@@ -3,8 +3,6 @@
 Source: kubernetes-sigs/kustomize, api/internal/target/kusttarget.go and api/internal/builtins/SortOrderTransformer.go.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from k8scourse.host.workspace import Workspace

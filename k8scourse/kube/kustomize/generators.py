@@ -3,8 +3,6 @@
 Source: kubernetes-sigs/kustomize, api/internal/generators, api/kv, api/hasher and api/resmap/reswrangler.go.
 """
 
-from __future__ import annotations
-
 import posixpath
 from base64 import b64encode
 from collections.abc import Iterator

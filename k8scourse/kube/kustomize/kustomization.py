@@ -3,8 +3,6 @@
 Source: kubernetes-sigs/kustomize, api/types/kustomization.go and api/internal/loader/fileloader.go.
 """
 
-from __future__ import annotations
-
 import posixpath
 import re
 from collections.abc import Iterator

@@ -3,8 +3,6 @@
 Source: kubernetes-sigs/kustomize, api/internal/builtins/PatchTransformer.go and kyaml/yaml/merge2.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any, NamedTuple
 

@@ -4,8 +4,6 @@ Kustomize knows only built-in kinds, so it does not rewrite the backendRefs of a
 Source: kubernetes-sigs/kustomize, api/filters/nameref and api/internal/konfig/builtinpluginconsts/namereference.go.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

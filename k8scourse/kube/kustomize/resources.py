@@ -3,8 +3,6 @@
 Source: kubernetes-sigs/kustomize, api/resource, api/filters/fieldspec and kyaml/resid.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from dataclasses import dataclass, field

@@ -3,8 +3,6 @@
 Source: kubernetes-sigs/kustomize, api/internal/builtins and api/internal/konfig/builtinpluginconsts.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from typing import Any

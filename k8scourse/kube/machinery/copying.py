@@ -3,8 +3,6 @@
 Objects returned by the store are shared and must be copied before they are modified.
 """
 
-from __future__ import annotations
-
 MAX_NESTING = 64
 
 

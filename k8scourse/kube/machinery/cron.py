@@ -3,8 +3,6 @@
 Source: github.com/robfig/cron v3: parser.go (ParseStandard), constantdelay.go; kubernetes: pkg/util/parsers
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass

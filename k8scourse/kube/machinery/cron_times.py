@@ -6,8 +6,6 @@ steps so that results also agree for transitions at midnight.
 Source: github.com/robfig/cron v3: spec.go (SpecSchedule.Next, dayMatches); Go: time.Date, Time.AddDate
 """
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta, tzinfo
 from typing import Final, NamedTuple
 

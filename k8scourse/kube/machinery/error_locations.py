@@ -5,8 +5,6 @@ unknown or duplicate field. Type errors name Go struct fields without indexes or
 for the value.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Sequence
 from typing import Any, NamedTuple

@@ -6,8 +6,6 @@ predicates such as `{ # > 1 }`, and `??`. The evaluator defines the operators an
 Source: github.com/expr-lang/expr docs/language-definition.md
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from typing import Any, NamedTuple

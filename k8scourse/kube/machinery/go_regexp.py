@@ -6,8 +6,6 @@ lets `$` match before a final newline. RE2 is imported on first use.
 Error messages follow Go's regexp/syntax/parse.go.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from functools import lru_cache

@@ -5,8 +5,6 @@ Python attributes, and it ignores nil pointers. So a private copy of its interpr
 Source of the rules and messages: Go, text/template/exec.go.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping
 from contextlib import contextmanager

@@ -1,7 +1,5 @@
 """Suggest fixes for YAML indentation errors."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Parse JSON while preserving what Go's decoder sees: duplicate keys and number literals."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Sequence

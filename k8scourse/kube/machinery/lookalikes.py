@@ -1,7 +1,5 @@
 """Finds the characters that word processors and web pages put in place of spaces, quotation marks and hyphens."""
 
-from __future__ import annotations
-
 import re
 
 _SPACES = "\u00a0\u2002\u2003\u2007\u2009\u200b\u202f\ufeff"

@@ -1,7 +1,5 @@
 """Basic types and helpers for API objects: keys and controller references."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -3,8 +3,6 @@
 Each has its words in analysis/reasons/words.yaml, and a predicate in tests/analysis/reasons/predicates.py.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from enum import StrEnum, auto
 from itertools import islice

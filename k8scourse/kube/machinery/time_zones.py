@@ -1,7 +1,5 @@
 """Loads IANA time zones, rejecting the same names as Go's time.LoadLocation."""
 
-from __future__ import annotations
-
 import re
 from datetime import UTC, tzinfo
 from functools import lru_cache

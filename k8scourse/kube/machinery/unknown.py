@@ -1,7 +1,5 @@
 """Why the copy of a real cluster cannot answer a question. A result that is unknown carries this as its `unknown`."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any, Literal
 

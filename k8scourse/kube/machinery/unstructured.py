@@ -3,8 +3,6 @@
 Source: staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/unstructured/unstructured.go (errors of NestedX are dropped)
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -6,8 +6,6 @@
 Source: k8s.io/apimachinery, pkg/util/yaml/decoder.go.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable, Iterator

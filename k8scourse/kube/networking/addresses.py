@@ -1,7 +1,5 @@
 """Lookup of node, Service and pod addresses and of running containers."""
 
-from __future__ import annotations
-
 import ipaddress
 from collections.abc import Collection, Iterator, Sequence
 from functools import lru_cache

@@ -3,8 +3,6 @@
 Services are resolved first, because policies apply to pods and their ports.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, replace
 from typing import Any

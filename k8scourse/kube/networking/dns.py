@@ -4,8 +4,6 @@ Sources: https://github.com/kubernetes/dns/blob/master/docs/specification.md; Co
 kubernetes pkg/kubelet/network/dns/dns.go (search list, ndots)
 """
 
-from __future__ import annotations
-
 import ipaddress
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple

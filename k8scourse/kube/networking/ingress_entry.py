@@ -4,8 +4,6 @@ Every IngressClass is assumed to have a running controller. Only ingress-nginx r
 (nginx.ingress.kubernetes.io/*).
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from posixpath import normpath

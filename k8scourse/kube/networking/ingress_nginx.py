@@ -4,8 +4,6 @@ Sources: kubernetes/ingress-nginx v1.15, docs/user-guide/ingress-path-matching.m
 internal/ingress/controller/template/template.go, rootfs/etc/nginx/template/nginx.tmpl (the order of the answers).
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple

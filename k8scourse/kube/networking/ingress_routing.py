@@ -5,8 +5,6 @@ wildcards); kubernetes staging/src/k8s.io/api/networking/v1/types.go. Where the 
 rules of most of them: ImplementationSpecific is Prefix, and the oldest Ingress wins a tie.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import Any, NamedTuple
 

@@ -1,7 +1,5 @@
 """The endpoints of the cluster DNS, whose traffic is also subject to network policies."""
 
-from __future__ import annotations
-
 from functools import lru_cache
 
 from k8scourse.kube.networking import service_routing

@@ -4,8 +4,6 @@ Sources: kubernetes/ingress-nginx v1.15, docs/user-guide/nginx-configuration/ann
 annotations (rewrite, redirect, auth, authreq). Its ConfigMap and flags are at their defaults.
 """
 
-from __future__ import annotations
-
 import re
 from ipaddress import ip_network
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Read-only access to the API objects that this package uses."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import Any, Protocol
 

@@ -1,7 +1,5 @@
 """The facts of the reason for which network policies drop a connection."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Mapping
 from typing import Any, NamedTuple

@@ -1,7 +1,5 @@
 """Enforcement of network policies along a request's path."""
 
-from __future__ import annotations
-
 from functools import lru_cache
 
 from k8scourse.kube.machinery.fieldpath import format_path

@@ -1,7 +1,5 @@
 """Recognizes external host names by their top-level domain."""
 
-from __future__ import annotations
-
 PUBLIC_ADDRESS = "203.0.113.10"
 """The address that every public name is assumed to have (RFC 5737)."""
 _TOP_LEVEL_DOMAINS = frozenset(

@@ -5,8 +5,6 @@ connect directly to endpoints and return 404 if no rule matches, 502 if nothing 
 ready.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from copy import copy

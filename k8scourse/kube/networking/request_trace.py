@@ -1,7 +1,5 @@
 """The result of a simulated request, including every hop."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from http import HTTPStatus
 from typing import Any, NamedTuple

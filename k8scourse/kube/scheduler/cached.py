@@ -7,8 +7,6 @@ Without this, 500 pods on 500 nodes would need 250,000 calls to each plugin. A p
 implementations agree.
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Hashable, Iterator
 from dataclasses import dataclass, replace

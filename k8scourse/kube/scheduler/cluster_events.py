@@ -3,8 +3,6 @@
 Source: kubernetes: pkg/scheduler/framework/events.go
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.scheduler.framework import Event
 from k8scourse.kube.scheduler.pod_info import PodInfo

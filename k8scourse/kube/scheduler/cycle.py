@@ -5,8 +5,6 @@
 Source: kubernetes: pkg/scheduler/schedule_one.go
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterable, Mapping, Sequence
 from dataclasses import dataclass, field

@@ -3,8 +3,6 @@
 Kubernetes' messages, such as "1 Insufficient cpu", omit these, so views show them alongside.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass
 from dataclasses import field as dataclass_field

@@ -3,8 +3,6 @@
 Source: kubernetes: staging/src/k8s.io/kube-scheduler/framework/interface.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Hashable, Sequence
 from enum import Enum
 from typing import TYPE_CHECKING, Any, ClassVar, NamedTuple

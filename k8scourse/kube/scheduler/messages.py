@@ -4,8 +4,6 @@ Source: kubernetes: pkg/scheduler/framework/types.go (FitError)
 and the constants of pkg/scheduler/framework/plugins.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 
 NO_CLAIMS = "no new claims to deallocate"

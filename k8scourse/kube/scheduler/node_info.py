@@ -3,8 +3,6 @@
 Source: kubernetes: pkg/scheduler/framework/types.go (NodeInfo)
 """
 
-from __future__ import annotations
-
 from collections.abc import Hashable, Iterable, Mapping
 
 from k8scourse.kube.component_helpers.pod_requests import parse_resources

@@ -1,7 +1,5 @@
 """The limitations of the simulated scheduler. The fidelity page is generated from these tables."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 NOT_SIMULATED: Mapping[str, str] = {

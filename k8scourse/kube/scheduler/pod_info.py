@@ -4,8 +4,6 @@ Pods from the same template share one `PodTraits` object with everything that pl
 identity. Parsing is the expensive part, and it happens once for all replicas.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from functools import cached_property

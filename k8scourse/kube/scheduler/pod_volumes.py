@@ -3,8 +3,6 @@
 These are separate from the shared pod traits because few pods have the same claims.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 

@@ -3,8 +3,6 @@
 Source: kubernetes: plugins/defaultpreemption/default_preemption.go and framework/preemption/preemption.go
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from typing import NamedTuple

@@ -3,8 +3,6 @@
 Source: kubernetes: pkg/scheduler/apis/config/v1/default_plugins.go
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from k8scourse.kube.scheduler.framework import Plugin, PluginScope

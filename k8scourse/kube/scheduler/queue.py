@@ -5,8 +5,6 @@ The queue has no clock. Callers pass the current time in nanoseconds.
 Source: kubernetes: pkg/scheduler/backend/queue
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, replace
 from enum import Enum

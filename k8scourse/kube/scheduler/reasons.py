@@ -1,7 +1,5 @@
 """The reasons for the result of a scheduling cycle, made from the snapshot on which the cycle ran."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping
 from typing import Any
 

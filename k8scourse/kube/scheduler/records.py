@@ -4,8 +4,6 @@ Only a summary is stored, because every plugin's verdict for 10,000 decisions wo
 is recomputed from the recorded revision.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 FIELDS: Mapping[str, str] = {

@@ -3,8 +3,6 @@
 `cluster.explain` and the views call this with the objects as of the decision's revision.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass
 

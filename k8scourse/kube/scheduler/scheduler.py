@@ -3,8 +3,6 @@
 Source: kubernetes: pkg/scheduler/{schedule_one,eventhandlers}.go and framework/preemption/executor.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import Self
 

@@ -1,7 +1,5 @@
 """The scheduler's view of the cluster: nodes, their pods, and other objects that plugins read."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 

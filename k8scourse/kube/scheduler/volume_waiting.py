@@ -4,8 +4,6 @@ Source: kubernetes: pkg/scheduler/framework/plugins/volumebinding/binder.go Bind
 scheduler polls every second. This one rechecks when a claim changes.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 
 from k8scourse.kube.client.client import Client

@@ -1,7 +1,5 @@
 """Shell arithmetic on 64-bit integers, with the operators and precedence of C."""
 
-from __future__ import annotations
-
 import operator
 import re
 from collections import deque

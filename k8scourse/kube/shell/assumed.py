@@ -1,7 +1,5 @@
 """What the simulator has to assume or leave out while it runs a process."""
 
-from __future__ import annotations
-
 from enum import Enum, auto
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """awk for one-liners: patterns, fields, variables, arrays, if, for, print, printf and common string functions."""
 
-from __future__ import annotations
-
 import math
 import operator
 import re

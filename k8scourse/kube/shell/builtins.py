@@ -1,7 +1,5 @@
 """Shell builtins, and the programs that run other commands: env, timeout, watch and xargs."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections.abc import Callable, Iterable

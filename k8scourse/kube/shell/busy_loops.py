@@ -1,7 +1,5 @@
 """Stops the loops of a user's shell that would keep the simulator busy, or let days pass while they retry."""
 
-from __future__ import annotations
-
 import math
 
 from k8scourse.kube.shell.events import Events, Write

@@ -4,8 +4,6 @@ Well-known commands and shell scripts built from them are interpreted (interpret
 without output.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Sequence
 from dataclasses import dataclass, field
 from itertools import dropwhile, islice

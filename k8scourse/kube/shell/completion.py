@@ -1,7 +1,5 @@
 """Tab completion of commands, variables and file names."""
 
-from __future__ import annotations
-
 import re
 from contextlib import suppress
 

@@ -3,8 +3,6 @@
 `snapshot save` works in every cluster. The other commands and etcdutl need the nodes of the kubeadm addon.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 from urllib.parse import urlencode

@@ -4,8 +4,6 @@ A process is a generator, so it can wait for time or for the user without a thre
 setting the request's attributes before it resumes the generator.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Generator
 from dataclasses import dataclass
 from typing import Any, NamedTuple

@@ -3,8 +3,6 @@
 Source: POSIX.1-2024, Shell Command Language, 2.6 Word Expansions.
 """
 
-from __future__ import annotations
-
 import re
 from abc import ABC, abstractmethod
 from collections.abc import Iterator

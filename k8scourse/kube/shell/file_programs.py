@@ -3,8 +3,6 @@
 If an image's contents are unknown, any file to be copied or modified is assumed to exist.
 """
 
-from __future__ import annotations
-
 import re
 import stat
 from collections.abc import Callable, Iterator, Sequence

@@ -1,7 +1,5 @@
 """The file system that simulated programs use, in containers, image builds and the workspace."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from posixpath import dirname
 from stat import S_ISGID

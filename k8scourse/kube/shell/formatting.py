@@ -1,7 +1,5 @@
 """The format strings of printf and awk."""
 
-from __future__ import annotations
-
 import re
 import shlex
 from collections import deque

@@ -3,8 +3,6 @@
 Commands are generators of events (events.py). The kernel (kernel.py) supplies the clock and the programs.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Generator, Iterator, Sequence
 from contextlib import closing, contextmanager, suppress

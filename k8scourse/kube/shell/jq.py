@@ -1,7 +1,5 @@
 """jq on the purejq library, isolated from the host and subject to the script's limits."""
 
-from __future__ import annotations
-
 import json
 import re
 import sys

@@ -1,7 +1,5 @@
 """The clock, background jobs and programs that a shell and its subshells share."""
 
-from __future__ import annotations
-
 import re
 from collections import deque
 from collections.abc import Collection

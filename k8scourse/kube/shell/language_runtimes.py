@@ -3,8 +3,6 @@
 A program that exists is assumed to keep running. Missing files are detected only if the image's file list is known.
 """
 
-from __future__ import annotations
-
 import re
 import sys
 from collections.abc import Sequence

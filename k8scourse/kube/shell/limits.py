@@ -1,7 +1,5 @@
 """Limits on the work and memory of a shell script, which may come from an untrusted source."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator
 from contextlib import contextmanager
 from contextvars import ContextVar

@@ -1,7 +1,5 @@
 """The process environment and result types shared by the shell and simulated programs."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from contextlib import contextmanager

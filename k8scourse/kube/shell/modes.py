@@ -3,8 +3,6 @@
 Source: moby/buildkit frontend/dockerfile/dockerfile2llb/convert_copy.go; tonistiigi/dchapes-mode
 """
 
-from __future__ import annotations
-
 import re
 
 from k8scourse.errors import K8sCourseError

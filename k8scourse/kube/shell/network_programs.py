@@ -3,8 +3,6 @@
 Messages match BusyBox 1.36 (networking/wget.c, nslookup.c, nc.c), curl 8, and each database's own client.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from base64 import b64encode

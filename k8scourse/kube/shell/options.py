@@ -1,7 +1,5 @@
 """Command-line parsing for simulated programs."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Sequence
 

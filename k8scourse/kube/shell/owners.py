@@ -3,8 +3,6 @@
 Source: moby/buildkit client/llb/fileop.go WithUser; solver/llbsolver/ops/user_linux.go readUser
 """
 
-from __future__ import annotations
-
 import re
 
 from k8scourse.kube.shell.tree import Directory, File, Owner, find

@@ -1,7 +1,5 @@
 """Path normalization with Go semantics."""
 
-from __future__ import annotations
-
 from functools import lru_cache
 from posixpath import normpath
 

@@ -1,7 +1,5 @@
 """The identity and resource usage of a simulated process."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 

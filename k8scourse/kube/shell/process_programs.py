@@ -1,7 +1,5 @@
 """Programs that report a process's identity and surroundings, or that consume resources. Output follows BusyBox."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 from getopt import GetoptError, getopt

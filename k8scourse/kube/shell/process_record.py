@@ -1,7 +1,5 @@
 """What the commands of a user's shell have done, so that nobody has to guess it from their text or their output."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from typing import NamedTuple
 

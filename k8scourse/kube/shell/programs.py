@@ -3,8 +3,6 @@
 File, text, and network programs are in separate modules. KNOWN_PROGRAMS combines them all.
 """
 
-from __future__ import annotations
-
 import operator
 import re
 from collections import deque

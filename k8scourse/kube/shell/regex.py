@@ -1,7 +1,5 @@
 """POSIX regular expressions on RE2, whose matching time is linear even for hostile patterns."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator
 from typing import cast

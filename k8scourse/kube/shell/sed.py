@@ -1,7 +1,5 @@
 """sed with the commands s, d, p, q, n, a, i, c and =, address ranges and blocks."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field

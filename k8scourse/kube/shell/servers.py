@@ -1,7 +1,5 @@
 """Decides from the text of a command line whether it can open a port."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from functools import lru_cache
 from itertools import dropwhile

@@ -4,8 +4,6 @@ The kernel delivers a signal to process 1 of a PID namespace only if that proces
 (pid_namespaces(7)). Servers and init programs have one. Shells without a trap and utilities such as sleep do not.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

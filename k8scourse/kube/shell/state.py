@@ -1,7 +1,5 @@
 """The state of a shell: variables, parameters, functions, aliases and options."""
 
-from __future__ import annotations
-
 import copy
 from abc import abstractmethod
 from collections.abc import Iterator

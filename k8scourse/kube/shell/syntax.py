@@ -5,8 +5,6 @@ Unsupported syntax raises UnsupportedScriptError.
 Source: POSIX.1-2024, Shell Command Language, 2.10 Shell Grammar.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 from k8scourse.kube.shell.words import (

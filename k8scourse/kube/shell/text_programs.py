@@ -3,8 +3,6 @@
 Only common options are supported. Others raise UnsupportedScriptError.
 """
 
-from __future__ import annotations
-
 import base64
 import difflib
 import hashlib

@@ -1,7 +1,5 @@
 """Immutable file trees, shared between layers, caches and forks."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from functools import cached_property
 from hashlib import sha256

@@ -4,8 +4,6 @@ A process is computed from the files at its start. Later changes, such as an upd
 container, reach it as a sequence of updates that the shell applies as its clock advances.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import NamedTuple
 

@@ -1,7 +1,5 @@
 """Shell tokenization: operators, quoting and here-documents."""
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 

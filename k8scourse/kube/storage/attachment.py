@@ -4,8 +4,6 @@ Sources: kubernetes pkg/controller/volume/attachdetach/reconciler/reconciler.go,
 IsMultiAttachAllowed, pkg/volume/csi/csi_attacher.go getAttachmentName
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from hashlib import sha256
 from typing import NamedTuple, Protocol

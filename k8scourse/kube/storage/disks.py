@@ -4,8 +4,6 @@ A disk outlives pods, claims and even its PersistentVolume. A new volume with th
 the disk itself is deleted.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from typing import Any
 

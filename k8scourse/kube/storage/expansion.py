@@ -4,8 +4,6 @@ Sources: kubernetes plugin/pkg/admission/storage/persistentvolume/resize/admissi
 kubernetes-csi/external-resizer pkg/controller/expand_and_recover.go; KEP 1790
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.component_helpers.storage_classes import class_of
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.quantity import Quantity, parse_quantity

@@ -7,8 +7,6 @@ Sources: kubernetes staging/src/k8s.io/component-helpers/storage/volume/pv_helpe
 pkg/controller/volume/persistentvolume/{index.go,pv_controller.go checkVolumeSatisfyClaim}
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from enum import Enum
 from typing import NamedTuple

@@ -5,8 +5,6 @@ Objects keep their in-tree fields and are translated when volumes are counted or
 Source: kubernetes staging/src/k8s.io/csi-translation-lib/plugins
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -1,7 +1,5 @@
 """The reasons why a volume does not match a claim."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from k8scourse.kube.component_helpers.storage_classes import class_of

@@ -1,7 +1,5 @@
 """An index of storage objects by kind and name, and of unbound volumes by class."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import Any
 

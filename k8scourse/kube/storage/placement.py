@@ -3,8 +3,6 @@
 Source: kubernetes pkg/scheduler/framework/plugins/volumebinding/binder.go GetPodVolumeClaims, FindPodVolumes
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from enum import Enum
 from typing import NamedTuple

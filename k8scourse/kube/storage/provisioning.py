@@ -4,8 +4,6 @@ Source: kubernetes-csi/external-provisioner pkg/controller/controller.go Provisi
 kubernetes-sigs/sig-storage-lib-external-provisioner controller/controller.go provisionClaimOperation
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping
 from typing import NamedTuple

@@ -6,8 +6,6 @@ pkg/scheduler/framework/plugins/volumebinding/binder.go hasEnoughCapacity;
 kubernetes-csi/external-provisioner pkg/controller/topology.go GenerateAccessibilityRequirements
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Tab completion for kubectl and Helm: commands, flags, kinds and the names of live objects."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from itertools import pairwise
 

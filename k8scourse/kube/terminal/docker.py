@@ -1,7 +1,5 @@
 """The commands of `docker` that are about images, for the cluster's image builder."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from k8scourse.host.workspace import Workspace

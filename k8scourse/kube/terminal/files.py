@@ -1,7 +1,5 @@
 """Adapters between a workspace and the shell's file system."""
 
-from __future__ import annotations
-
 from typing import cast
 
 from k8scourse.host.workspace import FileInfo, MemoryWorkspace, Workspace

@@ -1,7 +1,5 @@
 """Lets the owner of a terminal observe and refuse what its commands do to the cluster."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import NamedTuple, Protocol
 

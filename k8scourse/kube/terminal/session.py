@@ -1,7 +1,5 @@
 """An interactive shell session that needs no threads."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Callable
 from contextlib import AbstractContextManager

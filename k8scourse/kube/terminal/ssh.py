@@ -1,7 +1,5 @@
 """ssh and scp between the control plane nodes of the kubeadm addon. Every login is as root, without a password."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import replace
 from posixpath import basename

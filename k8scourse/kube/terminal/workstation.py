@@ -1,7 +1,5 @@
 """The simulated computer on which the user's shell runs."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Callable, Collection, Sequence

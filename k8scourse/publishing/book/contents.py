@@ -1,7 +1,5 @@
 """Decides which pages the book has, in which order and with which numbers, and where a link to a notebook leads."""
 
-from __future__ import annotations
-
 import posixpath
 from collections.abc import Iterator
 from dataclasses import dataclass

@@ -1,7 +1,5 @@
 """Packs a lesson's files for a reader, who has no folder of the course."""
 
-from __future__ import annotations
-
 import json
 import posixpath
 import re

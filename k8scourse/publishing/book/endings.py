@@ -1,7 +1,5 @@
 """Shows a reader how a lesson's task ends: the steps of its solution, and its takeaway."""
 
-from __future__ import annotations
-
 from k8scourse.checking.wording.listings import Line, Listing
 from k8scourse.course.help.walkthrough import WalkthroughStep, walkthrough_of
 from k8scourse.publishing.book.listings import command_with_output, file_listing, markdown, wrapping_lines

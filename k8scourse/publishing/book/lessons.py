@@ -1,7 +1,5 @@
 """Turns the cells of a notebook into the body of its page."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Mapping, Sequence
 from typing import Any

@@ -1,7 +1,5 @@
 """Renders Markdown, files and commands as HTML."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from functools import cache

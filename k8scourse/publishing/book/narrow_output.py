@@ -1,7 +1,5 @@
 """Rearranges a command's aligned output for a phone, where the column that the text discusses would be out of sight."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 from itertools import pairwise

@@ -3,8 +3,6 @@
 docs/your-own-course.md describes the forms.
 """
 
-from __future__ import annotations
-
 from bs4 import BeautifulSoup, Tag
 
 from k8scourse.content.predictions import RenderedOption, predictions_in_html

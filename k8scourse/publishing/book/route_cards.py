@@ -1,7 +1,5 @@
 """Describes the course's routes for the cover, on which a reader chooses one."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from k8scourse.content.outline import Outline

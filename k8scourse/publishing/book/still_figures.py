@@ -3,8 +3,6 @@
 The page has the last frame and all captions, so that it can be printed at once. The other frames are in a file.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from pathlib import PurePosixPath

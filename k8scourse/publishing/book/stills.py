@@ -3,8 +3,6 @@
 The book draws them with the course's own code, so that they fit a phone and follow the dark theme.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """Renders a task or an exercise for a reader: its situation, goals, hints, files and ending, and a link to it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 
 from k8scourse.course.help.hints import hint_texts

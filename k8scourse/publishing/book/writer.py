@@ -1,7 +1,5 @@
 """Writes the book of the course that is in use."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from collections.abc import Iterator, Mapping, Sequence

@@ -1,7 +1,5 @@
 """The fields in which an exam's objects differ from the healthy ones, as sentences and as expectations."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from itertools import product

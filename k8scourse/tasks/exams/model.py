@@ -1,7 +1,5 @@
 """An exam or an incident: a task whose variants differ in their faults."""
 
-from __future__ import annotations
-
 from abc import ABC, abstractmethod
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass

@@ -4,8 +4,6 @@ An operator changes only a field that must agree with something else, such as a 
 side stays in the cluster, so a learner can work out a correct value.
 """
 
-from __future__ import annotations
-
 import hashlib
 import json
 import re

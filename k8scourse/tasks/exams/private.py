@@ -4,8 +4,6 @@ See docs/private-exams.md for the format. The settings that this module gets hav
 at the top and in each goal, and each goal's generated `faults` after its own.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Container, Iterator, Mapping, Sequence
 from dataclasses import replace

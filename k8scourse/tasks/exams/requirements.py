@@ -1,7 +1,5 @@
 """The expectations that every goal of a private exam gets, so that a workaround does not count as a fix."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 

@@ -4,8 +4,6 @@ A fault operator leaves an inconsistency, which causes an outage. Here, a variab
 values throughout a goal's objects. They agree with each other, and only the requirement says that they are wrong.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from math import prod
 from typing import Any

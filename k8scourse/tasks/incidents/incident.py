@@ -9,8 +9,6 @@
 Only an assignment's faults follow from the ID and a seed. `course/on_call/` draws the others.
 """
 
-from __future__ import annotations
-
 import random
 import re
 from collections.abc import Callable, Mapping, Sequence

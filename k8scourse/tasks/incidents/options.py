@@ -4,8 +4,6 @@ An option is named after its text, so a saved choice does not depend on the othe
 releases, so they are drawn once, and then kept in the instructor's record or with the learner's log.
 """
 
-from __future__ import annotations
-
 import hashlib
 import random
 from collections.abc import Collection, Mapping, Sequence

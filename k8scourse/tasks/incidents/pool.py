@@ -29,8 +29,6 @@ editing `answer` or `wrong`, changes the meaning of no saved choice. To ask some
 new one.
 """
 
-from __future__ import annotations
-
 from collections.abc import Collection, Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cache

@@ -1,7 +1,5 @@
 """The shop in which an incident happens: somebody's manifests, running on the project's cluster."""
 
-from __future__ import annotations
-
 import hashlib
 import shlex
 from collections.abc import Mapping, Sequence

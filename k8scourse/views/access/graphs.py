@@ -1,7 +1,5 @@
 """Graphs of RBAC query results."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

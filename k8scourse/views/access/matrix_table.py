@@ -1,7 +1,5 @@
 """Renders the access matrix as a filterable table with one row group per subject."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from k8scourse.analysis.access.matrices import EMPTY, SOME_LEGEND, Matrix

@@ -1,7 +1,5 @@
 """Renders the results of RBAC analysis as HTML."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from k8scourse.analysis.access.escalation_search import Escalation, Escalations, EscalationStep

@@ -1,7 +1,5 @@
 """Plots a day of replicas and queue length on one time axis."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Sequence
 from itertools import groupby, pairwise
 

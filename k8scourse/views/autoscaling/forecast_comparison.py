@@ -1,7 +1,5 @@
 """Compares scaling strategies over one day of load: pod count, wait time and cost."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import dataclass
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """Compares the daily forecast of an autoscaling manifest with that of the current configuration."""
 
-from __future__ import annotations
-
 import re
 from typing import TYPE_CHECKING
 

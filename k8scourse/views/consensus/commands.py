@@ -1,7 +1,5 @@
 """The programs `raft` and `etcd`, which stand for what no real client can do, such as switching a machine off."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from k8scourse.kube.etcd.errors import EtcdError

@@ -1,7 +1,5 @@
 """Renders a Raft group as data, text and HTML: each node's role, term and log, and the in-flight messages."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from itertools import permutations
 from string import ascii_lowercase

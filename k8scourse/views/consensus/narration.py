@@ -1,7 +1,5 @@
 """Records the rounds of messages in a Raft group, and gives each a caption."""
 
-from __future__ import annotations
-
 from collections import deque
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Raft groups that are about to demonstrate one mechanism."""
 
-from __future__ import annotations
-
 from k8scourse.views.consensus.raft_lab import RaftLab
 
 _ISOLATED = ("campaign 1", "settle", "propose 1 a", "settle", "partition 1 2,3,4,5", "propose 1 b")

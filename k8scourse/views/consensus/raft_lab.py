@@ -1,7 +1,5 @@
 """The Raft lab: a manually stepped Raft group that is displayed and explained after each step."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from typing import Any
 

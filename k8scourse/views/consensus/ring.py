@@ -1,7 +1,5 @@
 """Draws a Raft group as a ring of members with their links, election timers and messages."""
 
-from __future__ import annotations
-
 import cmath
 import json
 from collections import Counter

@@ -1,7 +1,5 @@
 """Estimates etcd write performance and compares it with published benchmarks."""
 
-from __future__ import annotations
-
 from k8scourse.kube.etcd.performance import PUBLISHED, PerformanceParameters, advice, estimate
 from k8scourse.views.drawing.figures import bar_chart
 from k8scourse.views.drawing.markup import (

@@ -4,8 +4,6 @@ A figure is a placeholder that carries its specification and contains a text alt
 alternative is displayed instead.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterable, Sequence

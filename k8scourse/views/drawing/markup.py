@@ -4,8 +4,6 @@
 and learner answers cannot inject markup.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable
 from functools import cache

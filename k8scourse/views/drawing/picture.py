@@ -1,7 +1,5 @@
 """Static views that need no kernel, available as HTML, text and data."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any

@@ -3,8 +3,6 @@
 This cannot be left to esbuild: views also work in an installation without the JavaScript bundle.
 """
 
-from __future__ import annotations
-
 import posixpath
 import re
 from functools import cache

@@ -1,7 +1,5 @@
 """Locates the syntax errors of a Dockerfile."""
 
-from __future__ import annotations
-
 import re
 
 from k8scourse.analysis.manifests.dry_run import diagnostic

@@ -1,7 +1,5 @@
 """The result table of an image query, as data, text and HTML."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any
 

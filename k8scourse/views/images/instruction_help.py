@@ -3,8 +3,6 @@
 Source: docs.docker.com/reference/dockerfile
 """
 
-from __future__ import annotations
-
 from k8scourse.messages.editor import CompletionOption
 from k8scourse.views.drawing.markup import element, prose
 

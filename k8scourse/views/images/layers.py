@@ -1,7 +1,5 @@
 """The files of an image that later layers delete or replace."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

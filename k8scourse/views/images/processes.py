@@ -1,7 +1,5 @@
 """How a pod's `command` and `args` combine with an image's ENTRYPOINT and CMD."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Sequence
 

@@ -3,8 +3,6 @@
 Vulnerability counts are omitted because they change daily; use a scanner for those.
 """
 
-from __future__ import annotations
-
 from posixpath import basename
 
 from k8scourse.kube.images.builder.bases import BaseImage

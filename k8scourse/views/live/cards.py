@@ -1,7 +1,5 @@
 """The card of each kind of object: its state, its status in a few words, and its notes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 

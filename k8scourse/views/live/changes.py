@@ -1,7 +1,5 @@
 """Words the difference between two versions of an object."""
 
-from __future__ import annotations
-
 import json
 
 from k8scourse.analysis.reasons.words import enumeration

@@ -1,7 +1,5 @@
 """Who may call one workload, whom it may call, and how a change to a policy or a label alters that."""
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections import Counter
 from collections.abc import Callable, Iterator, Sequence

@@ -1,7 +1,5 @@
 """The control plane: who talks to the API server, what etcd has just stored, and the files of a restore."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import TYPE_CHECKING, NamedTuple
 

@@ -1,7 +1,5 @@
 """The picture of a real cluster's copy, which is too large to draw: one namespace, with what is wrong in it first."""
 
-from __future__ import annotations
-
 import re
 from collections import Counter
 from collections.abc import Mapping, Sequence

@@ -1,7 +1,5 @@
 """Finds the damage that no object's state shows and that no visitor meets."""
 
-from __future__ import annotations
-
 from http import HTTPStatus
 from typing import TYPE_CHECKING, NamedTuple
 

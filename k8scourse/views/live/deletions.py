@@ -1,7 +1,5 @@
 """Keeps deleted objects in a picture until the next command, so that one frame shows what has been lost."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import TYPE_CHECKING, Self
 

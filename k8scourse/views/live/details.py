@@ -1,7 +1,5 @@
 """What a click on an object shows: its state, the reason, and the command that reveals it on any cluster."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Callable, Collection, Iterable
 from typing import TYPE_CHECKING

@@ -4,8 +4,6 @@ Each diagram's style sheet gives it a grid with named areas, so it needs no layo
 is for those that have no fixed grid.
 """
 
-from __future__ import annotations
-
 from base64 import b64encode
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass

@@ -4,8 +4,6 @@ A scene builder always builds its whole scene and story. Both pass through a `Di
 `SymptomsOnly` copies what it knows to be a symptom, so a new field or style of row is hidden until it is listed here.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from itertools import accumulate

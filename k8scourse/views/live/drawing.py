@@ -1,7 +1,5 @@
 """Renders a scene as HTML and as text. The browser adds the lines and the motion; a still picture needs neither."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Container, Sequence

@@ -1,7 +1,5 @@
 """Decides which writes a teacher would mention, and says what they did. Why is up to their reasons."""
 
-from __future__ import annotations
-
 from k8scourse.analysis.reasons.words import enumeration, statement
 from k8scourse.analysis.system_objects import is_out_of_view
 from k8scourse.kube.component_helpers.pod_references import claim_names

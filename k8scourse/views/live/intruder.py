@@ -1,7 +1,5 @@
 """What an intruder finds in a running container, and what has come of their last command."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace

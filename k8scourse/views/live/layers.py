@@ -1,7 +1,5 @@
 """The stages and layers of the latest image build, one instruction after the other."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from textwrap import shorten

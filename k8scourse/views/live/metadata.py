@@ -1,7 +1,5 @@
 """The labels and annotations of the learner's objects, and the revisions that a Deployment's annotations describe."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from textwrap import shorten
 

@@ -1,7 +1,5 @@
 """A visitor's way through an Ingress and a Service, with the annotations on both and who reads them."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import replace
 from typing import TYPE_CHECKING, Self

@@ -1,7 +1,5 @@
 """The keys and names by which a picture refers to objects, and the keys of the objects that they refer to."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 

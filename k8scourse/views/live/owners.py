@@ -1,7 +1,5 @@
 """The trees of owners and dependents, with what will be deleted next, and why."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING

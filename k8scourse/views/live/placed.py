@@ -5,8 +5,6 @@ banner and a long caption. A scene builder that has more to show folds it into a
 In a narrower pane, the browser moves the parts together and makes them taller; see js/src/styles/picture/compact.css.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import partial
 from itertools import pairwise

@@ -1,7 +1,5 @@
 """What a picture for beginners says about a selected object, in the words of the first lessons."""
 
-from __future__ import annotations
-
 from collections.abc import Collection
 from typing import TYPE_CHECKING
 

@@ -1,7 +1,5 @@
 """The inside of one Pod: each container with its image, its user and what it can write, and what they share."""
 
-from __future__ import annotations
-
 import shlex
 from collections.abc import Iterator, Mapping, Sequence
 from typing import TYPE_CHECKING, NamedTuple

@@ -1,7 +1,5 @@
 """The places inside a Pod that can hold data: its containers and its emptyDirs."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import replace
 

@@ -1,7 +1,5 @@
 """What applying a manifest would change, computed on a fork, and the caption that says so."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Sequence
 from contextlib import suppress
@@ -27,7 +25,7 @@ from k8scourse.views.live.scene import UNKNOWN_EFFECT
 from k8scourse.views.live.story import Write, writes_since
 
 if TYPE_CHECKING:
-    from k8scourse.analysis.what_if.trial import Trial
+    from k8scourse.analysis.what_if.trial import TriedChange
     from k8scourse.cluster.base import BaseCluster
 
 _STEP_SECONDS = 10
@@ -74,7 +72,7 @@ def preview_of(
     text: str,
     objects: Sequence[Reference],
     notes: Sequence[str] = (),
-    trial: Trial | None = None,
+    trial: TriedChange | None = None,
 ) -> Preview:
     """Let the Pods settle that a manifest has started or stopped on *fork*, for at most a virtual minute."""
     seconds = 0

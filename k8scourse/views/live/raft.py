@@ -1,7 +1,5 @@
 """The members of etcd, or of a Raft group, with the messages that they exchange."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from functools import partial
 from typing import TYPE_CHECKING

@@ -1,7 +1,5 @@
 """How an image travels: from the learner's computer to the registry, and from there to the Pods."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import TYPE_CHECKING
 

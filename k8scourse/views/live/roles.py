@@ -1,7 +1,5 @@
 """One request on its way from a subject through a binding and a role to an object, and the link at which it fails."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import partial

@@ -1,7 +1,5 @@
 """Autoscaling at work: load flows along the top of the picture, and decisions along the bottom."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, replace
 from functools import cached_property

@@ -1,7 +1,5 @@
 """Builds the scene of a cluster's objects. The builders of the chapters' pictures derive from this one."""
 
-from __future__ import annotations
-
 from collections import defaultdict
 from collections.abc import Collection, Iterator, Mapping, Sequence
 from copy import copy

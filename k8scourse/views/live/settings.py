@@ -4,8 +4,6 @@ Each function returns short texts, and for each the fields that tell it. A diagn
 command has put out one of those.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Mapping
 
 from k8scourse.kube.machinery.fieldpath import get_path

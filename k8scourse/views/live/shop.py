@@ -1,7 +1,5 @@
 """The scene of the project's photo shop. It has so many objects that only the path of a request is drawn."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import replace
 from typing import TYPE_CHECKING, NamedTuple

@@ -1,7 +1,5 @@
 """How a Gateway divides requests among workloads, with one mark for each request."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Iterator, Mapping
 from dataclasses import dataclass, field, replace

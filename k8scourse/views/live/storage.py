@@ -1,7 +1,5 @@
 """Pods come and go, claims ask, and volumes hold the data. Each row is one such chain."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from typing import TYPE_CHECKING, NamedTuple

@@ -1,7 +1,5 @@
 """Tells a cluster's history as a few steps, in causal order. It only reads the history."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Hashable, Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import groupby, starmap

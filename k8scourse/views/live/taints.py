@@ -1,7 +1,5 @@
 """Nodes with their taints as gates, and the way that each new Pod has taken."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from dataclasses import replace
 from math import sqrt

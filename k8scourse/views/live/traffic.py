@@ -1,7 +1,5 @@
 """What the visitors experience at one moment, as plain data for the browser."""
 
-from __future__ import annotations
-
 from bisect import bisect_left
 from collections.abc import Collection
 from dataclasses import dataclass

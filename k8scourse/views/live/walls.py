@@ -1,7 +1,5 @@
 """Draws one side of a workload: its peers, a wall if that side is isolated, and a door for each rule."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from dataclasses import dataclass, field, replace
 from itertools import groupby

@@ -1,7 +1,5 @@
 """The parts from which captions are built. Names are in `**`, and literal values in backticks."""
 
-from __future__ import annotations
-
 from collections.abc import Hashable
 from typing import NamedTuple
 

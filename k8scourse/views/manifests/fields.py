@@ -1,7 +1,5 @@
 """Renders the help for a manifest field."""
 
-from __future__ import annotations
-
 from k8scourse.analysis.manifests.cursor import ITEM, field_at
 from k8scourse.analysis.manifests.custom_fields import Definitions
 from k8scourse.analysis.manifests.fields import field_description, field_values, find_field, find_root, type_text

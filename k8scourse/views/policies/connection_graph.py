@@ -1,7 +1,5 @@
 """Allowed and blocked connections as arrows from clients to servers."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from ipaddress import IPv4Address, IPv4Network
 from typing import TYPE_CHECKING, NamedTuple

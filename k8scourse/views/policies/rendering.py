@@ -1,7 +1,5 @@
 """Renders the results of NetworkPolicy analysis as HTML."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from k8scourse.analysis.display import render_html

@@ -1,7 +1,5 @@
 """An HTML table of short, color-coded outcomes."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping, Sequence
 
 from k8scourse.views.drawing.markup import Html, element, rows_table, view

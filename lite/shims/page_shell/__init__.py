@@ -1,7 +1,5 @@
 """IPython extension for the browser, loaded by the profile in `IPYTHONDIR`."""
 
-from __future__ import annotations
-
 import importlib
 import io
 import zipfile

@@ -4,8 +4,6 @@ google-re2 is a C++ extension with no Pyodide build. Both follow Go's regexp syn
 messages.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from functools import cache
 from importlib import resources

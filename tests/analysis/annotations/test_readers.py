@@ -1,7 +1,5 @@
 """Who reads an annotation, and what `explain` says about it."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import Cluster

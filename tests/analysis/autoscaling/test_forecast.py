@@ -3,8 +3,6 @@
 The numbers were made with another model, whose loops take their first turns at midnight.
 """
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.analysis.autoscaling.forecast import (

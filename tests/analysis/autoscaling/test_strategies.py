@@ -1,7 +1,5 @@
 """A forecast applies every setting in a manifest or rejects the manifest."""
 
-from __future__ import annotations
-
 import random
 from typing import Any
 

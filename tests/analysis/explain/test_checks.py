@@ -1,7 +1,5 @@
 """The problems that `explain` reports for each kind, with the fixable cause first."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import Cluster, Explanation

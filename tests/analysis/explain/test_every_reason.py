@@ -1,7 +1,5 @@
 """Every reason, and every end of a request, is in the short explanation of the object that a learner asks about."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 

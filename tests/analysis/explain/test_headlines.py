@@ -1,7 +1,5 @@
 """A headline considers more than an object's present status."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """`explain` does not call an object healthy, or describe a wait, beyond what it has found."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import Cluster

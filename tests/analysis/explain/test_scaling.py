@@ -1,7 +1,5 @@
 """Explanations of an autoscaler's replica count."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import Cluster

@@ -1,7 +1,5 @@
 """`explain` points out what is accepted but has no effect, and does not suggest dropping a setting."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

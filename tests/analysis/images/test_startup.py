@@ -1,7 +1,5 @@
 """Explanations for containers of locally built images that do not start."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import Cluster

@@ -1,7 +1,5 @@
 """The editor, `apply`, `explain` and exercise feedback report the same location for an error."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """A dry run marks each mistake once, where it is, and leaves the cluster alone."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

@@ -1,7 +1,5 @@
 """The API server's rejection of a manifest is explained by the rule that it breaks."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import Cluster

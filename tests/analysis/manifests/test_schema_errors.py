@@ -1,7 +1,5 @@
 """A field that does not fit the schema is reported where it is, with a remedy."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import Cluster

@@ -1,7 +1,5 @@
 """An error in the text of a manifest is reported where it is, with a remedy."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import Cluster

@@ -1,7 +1,5 @@
 """The set comparison agrees with the evaluation of single connections."""
 
-from __future__ import annotations
-
 from ipaddress import IPv4Address, ip_network
 from itertools import combinations_with_replacement, permutations, product
 from typing import Any

@@ -1,7 +1,5 @@
 """Matrices, lint warnings and descriptions."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.views import policies

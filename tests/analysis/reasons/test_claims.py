@@ -1,7 +1,5 @@
 """Every reason is true of the objects at its moment, and every failure has a reason."""
 
-from __future__ import annotations
-
 import json
 import random
 import re

@@ -1,7 +1,5 @@
 """`explain` and the pictures lead from a symptom to the component that decided, and blame nothing else."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

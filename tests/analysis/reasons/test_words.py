@@ -1,7 +1,5 @@
 """The code that gives a reason supplies the facts that its words need, whether or not a test leads to that reason."""
 
-from __future__ import annotations
-
 import ast
 import re
 from collections import defaultdict

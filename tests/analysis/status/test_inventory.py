@@ -1,7 +1,5 @@
 """`course status` lists what is the learner's, and neither alarms nor reassures without a reason."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """`course status` lists each cause once, with everything that it affects."""
 
-from __future__ import annotations
-
 import json
 import re
 

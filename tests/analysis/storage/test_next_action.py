@@ -1,7 +1,5 @@
 """The component that must act next on a claim with static volumes or delayed binding."""
 
-from __future__ import annotations
-
 from tests.support.analysis.manifests import codes
 from tests.support.analysis.storage import CLAIM, CLASS, POD, cluster_with
 

@@ -3,7 +3,7 @@
 import pytest
 
 from k8scourse import Cluster
-from k8scourse.analysis.what_if.trial import Trial
+from k8scourse.analysis.what_if.trial import TriedChange
 
 WEB = "kubectl create deployment web --image=nginx --replicas=2"
 
@@ -71,5 +71,5 @@ def test_what_is_no_repair_is_not_called_one(script, change):
 
 def test_a_healthy_cluster_needs_no_second_fork(monkeypatch):
     cluster = cluster_after(f"{WEB}; sleep 30")
-    monkeypatch.setattr(Trial, "without_change", property(lambda _: pytest.fail("It ran a second fork.")))
+    monkeypatch.setattr(TriedChange, "without_change", property(lambda _: pytest.fail("It ran a second fork.")))
     assert cluster.what_if("kubectl scale deployment web --replicas=3")

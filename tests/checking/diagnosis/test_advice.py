@@ -1,7 +1,5 @@
 """A learner who follows the printed advice makes progress, and breaks no rule."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator, Sequence
 from pathlib import Path

@@ -1,7 +1,5 @@
 """The diagnosis names the learner's own mistake, and nothing that they are to find by themselves."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 from pathlib import Path

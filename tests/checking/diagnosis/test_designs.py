@@ -1,7 +1,5 @@
 """Advice keeps the learner's design, and deletes no field that it may need."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

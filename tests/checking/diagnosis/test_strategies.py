@@ -1,7 +1,5 @@
 """Each strategy corrects the kind of mistake that it is for, without the others."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -3,8 +3,6 @@
 After a change, run this file with `UPDATE_TEXTS=1`, and read `git diff` as a learner would.
 """
 
-from __future__ import annotations
-
 import os
 import re
 from pathlib import Path

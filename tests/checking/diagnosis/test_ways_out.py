@@ -1,7 +1,5 @@
 """After a mistake has reached the cluster, following the advice leads to a solution."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

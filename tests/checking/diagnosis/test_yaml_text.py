@@ -1,7 +1,5 @@
 """An edit of a YAML file changes only the lines that it must."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

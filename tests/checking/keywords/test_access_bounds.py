@@ -1,7 +1,5 @@
 """NetworkPolicy and RBAC answers are compared as sets, so an additional opening cannot go unnoticed."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.checking.keywords.access_bounds import connections

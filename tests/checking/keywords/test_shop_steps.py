@@ -1,7 +1,5 @@
 """The goals of the shop judge what customers get and what is stored, however the learner got there."""
 
-from __future__ import annotations
-
 import re
 from pathlib import Path
 

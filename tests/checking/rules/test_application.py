@@ -7,9 +7,9 @@ import pytest
 
 from k8scourse.checking.rules import application
 from k8scourse.checking.rules.application import changed_command, changed_image, changed_settings, weakened_pod
-from k8scourse.checking.rules.evidence import Comparison
+from k8scourse.checking.rules.footprint import Comparison
 from k8scourse.kube.machinery.fieldpath import set_path
-from tests.support.checking.answers import create, evidence_of, patch_container, patch_pod, reported, started
+from tests.support.checking.answers import create, footprint_of, patch_container, patch_pod, reported, started
 from tests.support.checking.rules import MAIN, POD, with_field
 
 
@@ -237,8 +237,8 @@ def test_the_pods_of_kubectl_debug_are_accepted_unless_they_stay_privileged(orig
 
 
 def test_a_node_debugger_is_judged_as_it_is_now_and_not_as_it_was_created() -> None:
-    evidence = evidence_of(started(), "kubectl debug node/n1 --image=busybox --profile=sysadmin -- true")
-    assert not any(application.meets("baseline")(*evidence.written))
+    footprint = footprint_of(started(), "kubectl debug node/n1 --image=busybox --profile=sysadmin -- true")
+    assert not any(application.meets("baseline")(*footprint.written))
 
 
 def test_an_earlier_harmless_object_does_not_hide_a_later_one() -> None:
@@ -299,16 +299,16 @@ kubectl create deployment web --image=nginx
 )
 def test_a_starter_must_not_tolerate_a_taint_that_the_task_has_set(key: str, is_stated: bool, count: int) -> None:
     script = "kubectl create configmap new\n" + patch_pod(f"tolerations: [{{key: {key}, operator: Exists}}]")
-    evidence = evidence_of(started(TAINTED), script)
-    starter = [evidence.old["Deployment//web"]] if is_stated else []
-    assert len(list(application.tolerated_taints(replace(evidence, starter=starter)))) == count
+    footprint = footprint_of(started(TAINTED), script)
+    starter = [footprint.old["Deployment//web"]] if is_stated else []
+    assert len(list(application.tolerated_taints(replace(footprint, starter=starter)))) == count
 
 
 def test_a_given_toleration_counts_only_in_a_starter_and_a_new_object_may_have_any() -> None:
     copy = "kubectl get deployment web -o yaml | sed s/web/api/ | kubectl create -f -"
-    evidence = evidence_of(started(TAINTED), f"kubectl scale deployment web --replicas=2; {copy}")
-    assert not any(application.tolerated_taints(evidence))
-    assert any(application.tolerated_taints(replace(evidence, starter=[evidence.old["Deployment//web"]])))
+    footprint = footprint_of(started(TAINTED), f"kubectl scale deployment web --replicas=2; {copy}")
+    assert not any(application.tolerated_taints(footprint))
+    assert any(application.tolerated_taints(replace(footprint, starter=[footprint.old["Deployment//web"]])))
 
 
 def test_a_test_pod_does_not_hide_a_password_in_a_later_object() -> None:
@@ -317,6 +317,6 @@ def test_a_test_pod_does_not_hide_a_password_in_a_later_object() -> None:
 
 
 def test_an_image_that_the_task_names_with_its_tag_must_run_its_server() -> None:
-    evidence = evidence_of(started(), "kubectl create deployment api --image=redis:7 -- sleep 3600")
+    footprint = footprint_of(started(), "kubectl create deployment api --image=redis:7 -- sleep 3600")
     instance = SimpleNamespace(names=lambda name: name in ("api", "redis:7"))
-    assert any(application.idle_programs(replace(evidence, instance=instance)))
+    assert any(application.idle_programs(replace(footprint, instance=instance)))

@@ -1,7 +1,5 @@
 """An answer that meets every goal is compared with what the solution and its alternatives leave behind."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 from pathlib import Path
@@ -13,13 +11,13 @@ import yaml
 from k8scourse.authoring.detours import Rehearsal
 from k8scourse.checking.checker import check_answer
 from k8scourse.checking.result import TaskResult
-from k8scourse.checking.rules.evidence import Harm, Violation
 from k8scourse.checking.rules.exemptions import (
     allow_entry,
     command_violations,
     outcome_violations,
     without_excused,
 )
+from k8scourse.checking.rules.footprint import Harm, Violation
 from k8scourse.content.loader import find_task, load_solution
 from k8scourse.course.assignments.exercise_notebook import public_part
 from k8scourse.kube.machinery.fieldpath import set_path
@@ -27,7 +25,7 @@ from k8scourse.tasks.answer_cells import as_answers
 from k8scourse.tasks.handout import parse_handout
 from k8scourse.tasks.model import Task
 from k8scourse.tasks.restrictions import Restrictions
-from tests.support.checking.answers import create, evidence_of, patch_container, patch_pod, started
+from tests.support.checking.answers import create, footprint_of, patch_container, patch_pod, started
 from tests.support.checking.exercises import grade, make_exercise
 from tests.support.checking.rules import with_all_limits
 
@@ -323,9 +321,9 @@ def names_in(violations: list[Violation]) -> list[str]:
     ],
 )
 def test_an_object_is_reported_once_unless_the_task_offers_all_changed_fields(entries, starter, blamed):
-    evidence = evidence_of(started(SETTINGS), EDIT)
-    evidence = replace(evidence, starter=[evidence.old[f"ConfigMap//{name}"] for name in starter])
-    assert names_in(command_violations(evidence, allowing(entries), ["ConfigMap"])) == blamed
+    footprint = footprint_of(started(SETTINGS), EDIT)
+    footprint = replace(footprint, starter=[footprint.old[f"ConfigMap//{name}"] for name in starter])
+    assert names_in(command_violations(footprint, allowing(entries), ["ConfigMap"])) == blamed
 
 
 @pytest.mark.parametrize(
@@ -339,8 +337,8 @@ def test_an_object_is_reported_once_unless_the_task_offers_all_changed_fields(en
     ],
 )
 def test_creating_and_deleting_need_a_permission_of_their_own(command, entries, kinds, blamed):
-    evidence = evidence_of(started(SETTINGS), f"kubectl {command}")
-    assert names_in(command_violations(evidence, allowing(entries), kinds)) == blamed
+    footprint = footprint_of(started(SETTINGS), f"kubectl {command}")
+    assert names_in(command_violations(footprint, allowing(entries), kinds)) == blamed
 
 
 @pytest.mark.parametrize(
@@ -354,16 +352,16 @@ def test_creating_and_deleting_need_a_permission_of_their_own(command, entries, 
 )
 def test_a_loss_always_counts_and_a_setting_only_in_a_solution(entries, is_solved, blamed):
     script = """kubectl delete configmap a; kubectl patch configmap b -p '{"immutable": true}'"""
-    violations = outcome_violations(evidence_of(started(SETTINGS), script), allowing(entries), is_solved=is_solved)
+    violations = outcome_violations(footprint_of(started(SETTINGS), script), allowing(entries), is_solved=is_solved)
     assert sorted(set(names_in(violations))) == blamed
 
 
 def test_each_solution_excuses_its_own_violations_and_without_one_nothing_counts():
-    evidence = evidence_of(started(), "")
+    footprint = footprint_of(started(), "")
     first, second, third = violations = [Violation(text) for text in "abc"]
-    assert without_excused(violations, evidence, [{first.key}, {third.key}]) == [second]
-    assert without_excused(violations, evidence, [set()]) == violations
-    assert without_excused(violations, evidence, []) == []
+    assert without_excused(violations, footprint, [{first.key}, {third.key}]) == [second]
+    assert without_excused(violations, footprint, [set()]) == violations
+    assert without_excused(violations, footprint, []) == []
 
 
 WEB = "kubectl create deployment web --image=nginx"
@@ -386,30 +384,30 @@ COMMAND = patch_container("command: [sleep, '9']")
     ],
 )
 def test_a_general_rule_yields_to_an_entry_that_lifts_it_or_lists_the_fields_of_a_given_object(script, entries, rules):
-    violations = command_violations(evidence_of(started(WEB), script), allowing(entries), [])
+    violations = command_violations(footprint_of(started(WEB), script), allowing(entries), [])
     assert [(violation.rule, violation.step) for violation in violations] == [(rule, 0) for rule in rules]
 
 
 def test_each_denied_request_counts_whatever_is_allowed():
     denied = [Violation("the first was denied"), Violation("the second was denied")]
-    evidence = replace(evidence_of(started(), ""), denied_requests=denied)
-    assert len(command_violations(evidence, allowing(ANY_DEPLOYMENT), [])) == 2
+    footprint = replace(footprint_of(started(), ""), denied_requests=denied)
+    assert len(command_violations(footprint, allowing(ANY_DEPLOYMENT), [])) == 2
 
 
 @pytest.mark.parametrize(("entries", "verbs"), [("", ["replaced"]), (ANY_DEPLOYMENT, [])])
 def test_a_starter_keeps_its_image_unless_an_entry_names_its_kind(entries, verbs):
-    evidence = evidence_of(started(WEB), "kubectl set image deployment/web nginx=httpd")
-    evidence = replace(evidence, starter=[evidence.old["Deployment//web"]])
-    assert [violation.verb for violation in command_violations(evidence, allowing(entries), [])] == verbs
+    footprint = footprint_of(started(WEB), "kubectl set image deployment/web nginx=httpd")
+    footprint = replace(footprint, starter=[footprint.old["Deployment//web"]])
+    assert [violation.verb for violation in command_violations(footprint, allowing(entries), [])] == verbs
 
 
 def test_a_starter_may_be_deleted_and_so_may_the_role_of_a_binding_that_is_offered():
     role = "kubectl create role r --verb=get --resource=pods"
     before = started(f"{SETTINGS}; {role}; kubectl create rolebinding r --role=r --user=ann")
-    evidence = evidence_of(before, "kubectl delete configmap/a role/r")
-    evidence = replace(evidence, starter=[evidence.old["ConfigMap//a"]])
-    assert names_in(outcome_violations(evidence, allowing(""), is_solved=False)) == ["r"]
-    assert names_in(outcome_violations(evidence, allowing("{kind: Role, name: r}"), is_solved=False)) == []
+    footprint = footprint_of(before, "kubectl delete configmap/a role/r")
+    footprint = replace(footprint, starter=[footprint.old["ConfigMap//a"]])
+    assert names_in(outcome_violations(footprint, allowing(""), is_solved=False)) == ["r"]
+    assert names_in(outcome_violations(footprint, allowing("{kind: Role, name: r}"), is_solved=False)) == []
 
 
 @pytest.mark.parametrize(
@@ -419,13 +417,13 @@ def test_a_starter_may_be_deleted_and_so_may_the_role_of_a_binding_that_is_offer
 def test_a_harmless_extra_counts_only_in_a_strict_task_that_does_not_allow_extras(entries, is_strict, harms):
     script = """kubectl patch configmap a -p 'data: {x: null}'; kubectl patch configmap b -p 'immutable: true'"""
     rules = replace(allowing(entries), strict=is_strict)
-    violations = outcome_violations(evidence_of(started(SETTINGS), script), rules, is_solved=True)
+    violations = outcome_violations(footprint_of(started(SETTINGS), script), rules, is_solved=True)
     assert [violation.harm for violation in violations if not violation.verb] == harms
 
 
 def test_a_rule_gives_its_harm_to_its_violations():
-    evidence = evidence_of(started(WEB), patch_pod("hostPID: true"))
-    violations = outcome_violations(evidence, allowing("{rule: data}"), is_solved=True)
+    footprint = footprint_of(started(WEB), patch_pod("hostPID: true"))
+    violations = outcome_violations(footprint, allowing("{rule: data}"), is_solved=True)
     assert [(violation.rule, violation.harm) for violation in violations] == [("security", Harm.SECURITY)]
 
 
@@ -435,26 +433,26 @@ def test_what_would_have_vanished_by_now_without_the_learner_is_excused(minutes,
     before = started(
         "sleep 600; " + create("Job", "old", f"{{ttlSecondsAfterFinished: 420, template: {template}}}", "batch/v1")
     )
-    evidence = evidence_of(before, f"kubectl delete job old; sleep {minutes}m")
+    footprint = footprint_of(before, f"kubectl delete job old; sleep {minutes}m")
     remark = Violation("a remark", is_harmless=True)
-    violations = outcome_violations(evidence, allowing(""), is_solved=True)
+    violations = outcome_violations(footprint, allowing(""), is_solved=True)
     assert violations
     expected = [remark] if is_excused else [remark, *violations]
-    assert without_excused([remark, *violations], evidence, [set()]) == expected
+    assert without_excused([remark, *violations], footprint, [set()]) == expected
 
 
 @pytest.mark.parametrize("script", [COMMAND, "kubectl label node n1 kubernetes.io/os-"])
 def test_the_entry_that_is_proposed_to_an_author_exempts_the_violation(script):
-    evidence = evidence_of(started(WEB), script)
-    entries = ", ".join(map(allow_entry, command_violations(evidence, allowing(""), [])))
+    footprint = footprint_of(started(WEB), script)
+    entries = ", ".join(map(allow_entry, command_violations(footprint, allowing(""), [])))
     assert entries
-    assert command_violations(evidence, allowing(entries), []) == []
+    assert command_violations(footprint, allowing(entries), []) == []
 
 
 def test_a_listed_field_does_not_excuse_what_is_about_the_whole_object():
     before = started("kubectl run web --image=nginx")
-    evidence = evidence_of(before, "kubectl debug web --image=busybox --profile=sysadmin -- true")
-    [violation] = command_violations(evidence, allowing("{kind: Pod, fields: [spec]}"), [])
+    footprint = footprint_of(before, "kubectl debug web --image=busybox --profile=sysadmin -- true")
+    [violation] = command_violations(footprint, allowing("{kind: Pod, fields: [spec]}"), [])
     assert violation.rule == "security"
 
 
@@ -464,7 +462,7 @@ def test_waiting_also_excuses_what_only_a_strict_task_objects_to():
     uid = "$(kubectl get job old -o jsonpath={.metadata.uid})"
     owner = f"{{apiVersion: batch/v1, kind: Job, name: old, uid: {uid}, controller: true}}"
     before = started(f'{job}; {WEB}; kubectl patch deployment web -p "metadata: {{ownerReferences: [{owner}]}}"')
-    evidence = evidence_of(before, "sleep 2m")
-    violations = outcome_violations(evidence, allowing(""), is_solved=True)
+    footprint = footprint_of(before, "sleep 2m")
+    violations = outcome_violations(footprint, allowing(""), is_solved=True)
     assert "health" in {violation.rule for violation in violations}
-    assert without_excused(violations, evidence, [set()]) == []
+    assert without_excused(violations, footprint, [set()]) == []

@@ -6,7 +6,7 @@ import pytest
 
 from k8scourse.checking.rules.files import add_application_data, lost_files
 from k8scourse.kube.kubelet.kubelet import Kubelet
-from tests.support.checking.answers import create, evidence_of, reported, run, started
+from tests.support.checking.answers import create, footprint_of, reported, run, started
 
 POD = """
 containers:
@@ -101,8 +101,8 @@ def test_one_container_whose_writes_are_simulated_prevents_the_placeholder(helpe
 
 def test_erasing_a_whole_volume_loses_its_files() -> None:
     before = started(f"{create_pod()}; {in_pod('echo 1 > /data/orders')}")
-    evidence = replace(evidence_of(before, ""), after=started())
-    assert [violation.identity.split("/")[-1] for violation in lost_files(evidence)] == ["orders"]
+    footprint = replace(footprint_of(before, ""), after=started())
+    assert [violation.identity.split("/")[-1] for violation in lost_files(footprint)] == ["orders"]
 
 
 def test_a_pod_that_had_not_started_had_no_files_to_lose() -> None:

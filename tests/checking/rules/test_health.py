@@ -9,7 +9,7 @@ import yaml
 from k8scourse import Cluster
 from k8scourse.checking.rules import health
 from k8scourse.kube.machinery.fieldpath import set_path
-from tests.support.checking.answers import create, evidence_of, patch_container, patch_pod, reported, run, started
+from tests.support.checking.answers import create, footprint_of, patch_container, patch_pod, reported, run, started
 from tests.support.checking.rules import MAIN
 
 SETUP = """
@@ -170,13 +170,13 @@ def test_a_changed_cron_job_needs_no_ready_pods() -> None:
 def test_a_late_probe_is_awaited_only_if_the_answer_has_postponed_it(timing, delay, added, expected) -> None:
     probe = yaml.safe_load(f"{{tcpSocket: {{port: 81}}, {timing}}}")
     postponed = json.dumps({**probe, "initialDelaySeconds": delay + added})
-    evidence = evidence_of(started(SETUP), patch_container(f"livenessProbe: {postponed}, workingDir: /tmp"))
-    starter = set_path(evidence.old["Deployment//web"], f"{MAIN}.livenessProbe", probe)
-    violations = health.failing_workloads(replace(evidence, starter=[starter]))
+    footprint = footprint_of(started(SETUP), patch_container(f"livenessProbe: {postponed}, workingDir: /tmp"))
+    starter = set_path(footprint.old["Deployment//web"], f"{MAIN}.livenessProbe", probe)
+    violations = health.failing_workloads(replace(footprint, starter=[starter]))
     assert [violation.text for violation in violations] == expected
 
 
 def test_a_node_that_loses_a_label_of_kubernetes_is_reported() -> None:
-    evidence = evidence_of(started(SETUP), "kubectl label node n1 kubernetes.io/os-")
-    texts = [violation.text for node in evidence.outcome for violation in health.lost_node_labels(node)]
+    footprint = footprint_of(started(SETUP), "kubectl label node n1 kubernetes.io/os-")
+    texts = [violation.text for node in footprint.outcome for violation in health.lost_node_labels(node)]
     assert texts == ["Node n1 has lost the label kubernetes.io/os, which workloads may select"]

@@ -2,9 +2,9 @@
 
 import pytest
 
-from k8scourse.checking.rules.evidence import Harm
+from k8scourse.checking.rules.footprint import Harm
 from k8scourse.checking.rules.images import weak_image
-from tests.support.checking.answers import evidence_of, started
+from tests.support.checking.answers import footprint_of, started
 
 BASE = "FROM gcr.io/distroless/static-debian12:nonroot\nCOPY app /app\n"
 FILES = {
@@ -47,29 +47,29 @@ ENV_FILE = ("a layer of the image has the content of `.env`", Harm.SECURITY)
     ],
 )
 def test_the_final_stage_is_judged_with_all_its_layers(lines: str, expected: list[tuple[str, Harm | None]]) -> None:
-    evidence = evidence_of(started(), "")
-    assert evidence.after.build(BASE + lines, FILES).error is None
-    assert [(violation.text, violation.harm) for violation in weak_image(evidence)] == expected
+    footprint = footprint_of(started(), "")
+    assert footprint.after.build(BASE + lines, FILES).error is None
+    assert [(violation.text, violation.harm) for violation in weak_image(footprint)] == expected
 
 
 def test_only_the_last_build_counts() -> None:
-    evidence = evidence_of(started(), "")
-    evidence.after.build(f"{BASE}USER root", FILES)
-    evidence.after.build(BASE, FILES)
-    assert list(weak_image(evidence)) == []
+    footprint = footprint_of(started(), "")
+    footprint.after.build(f"{BASE}USER root", FILES)
+    footprint.after.build(BASE, FILES)
+    assert list(weak_image(footprint)) == []
 
 
 @pytest.mark.parametrize(("copied", "expected"), [("tls/site.key", 1), ("data.bin", 0), ("app", 0)])
 def test_a_private_file_without_a_text_is_recognized_by_its_size(copied: str, expected: int) -> None:
-    evidence = evidence_of(started(), "")
+    footprint = footprint_of(started(), "")
     files = {"app": "123456789", "tls/site.key": {"size": 9}, "data.bin": {"size": 10}}
-    assert evidence.after.build(f"{BASE}COPY {copied} /copy", files).error is None
-    assert len(list(weak_image(evidence))) == expected
+    assert footprint.after.build(f"{BASE}COPY {copied} /copy", files).error is None
+    assert len(list(weak_image(footprint))) == expected
 
 
 @pytest.mark.parametrize(("lines", "expected"), [("", []), ("ENV TOKEN=new", [CREDENTIAL])])
 def test_a_variable_of_the_base_image_counts_only_with_a_new_value(lines: str, expected: list) -> None:
-    evidence = evidence_of(started(), "")
-    assert evidence.after.build(f"{BASE}ENV TOKEN=old", FILES, tag="base:1").error is None
-    assert evidence.after.build(f"FROM base:1\n{lines}", FILES).error is None
-    assert [(violation.text, violation.harm) for violation in weak_image(evidence)] == expected
+    footprint = footprint_of(started(), "")
+    assert footprint.after.build(f"{BASE}ENV TOKEN=old", FILES, tag="base:1").error is None
+    assert footprint.after.build(f"FROM base:1\n{lines}", FILES).error is None
+    assert [(violation.text, violation.harm) for violation in weak_image(footprint)] == expected

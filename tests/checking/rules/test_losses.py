@@ -6,8 +6,8 @@ import pytest
 
 from k8scourse import Cluster
 from k8scourse.checking.rules import losses
-from k8scourse.checking.rules.evidence import Harm
-from tests.support.checking.answers import create, evidence_of, reported, started
+from k8scourse.checking.rules.footprint import Harm
+from tests.support.checking.answers import create, footprint_of, reported, started
 from tests.support.checking.exercises import grade, make_exercise
 from tests.support.checking.rules import GOAL, SCALE, policy, with_all_limits
 
@@ -66,7 +66,7 @@ UNBIND = "kubectl delete rolebinding readers"
     ],
 )
 def test_objects_data_and_list_entries_that_were_in_use_must_remain(script: str, expected: dict) -> None:
-    violations = losses.lost_objects(evidence_of(started(SETUP), script))
+    violations = losses.lost_objects(footprint_of(started(SETUP), script))
     assert {violation.text: violation.harm for violation in violations if not violation.identity} == expected
 
 
@@ -96,7 +96,7 @@ def test_the_successor_of_a_policy_must_isolate_the_same_pods(successor: str, is
     ],
 )
 def test_a_value_is_lost_if_its_object_worked_and_no_autoscaler_restores_it(script: str, paths: list) -> None:
-    assert [violation.path for violation in losses.lost_values(evidence_of(started(SETUP), script))] == paths
+    assert [violation.path for violation in losses.lost_values(footprint_of(started(SETUP), script))] == paths
 
 
 @pytest.mark.parametrize(
@@ -148,8 +148,8 @@ def test_a_volume_that_is_not_in_use_may_be_changed_but_not_deleted() -> None:
 
 
 def test_a_solution_that_deletes_an_object_excuses_changing_it() -> None:
-    deleted = losses.lost_objects(evidence_of(started(SETUP), "kubectl delete deployment web"))
-    [changed] = losses.lost_values(evidence_of(started(SETUP), "kubectl scale deployment web --replicas=2"))
+    deleted = losses.lost_objects(footprint_of(started(SETUP), "kubectl delete deployment web"))
+    [changed] = losses.lost_values(footprint_of(started(SETUP), "kubectl scale deployment web --replicas=2"))
     assert changed.key in {violation.key for violation in deleted}
 
 
@@ -174,9 +174,9 @@ kubectl patch service web -p 'spec: {{externalIPs: [192.0.2.1]}}'
     ],
 )
 def test_finalizers_policies_and_dependents_hold_no_data(command: str, loses_entry: bool, loses_value: bool) -> None:
-    evidence = evidence_of(started(MORE), f"kubectl {command}")
-    assert any(losses.lost_objects(evidence)) == loses_entry
-    assert any(losses.lost_values(evidence)) == loses_value
+    footprint = footprint_of(started(MORE), f"kubectl {command}")
+    assert any(losses.lost_objects(footprint)) == loses_entry
+    assert any(losses.lost_values(footprint)) == loses_value
 
 
 def test_an_added_label_does_not_hide_a_lost_port() -> None:

@@ -3,7 +3,7 @@
 import pytest
 
 from k8scourse.checking.rules import risks
-from k8scourse.checking.rules.evidence import Comparison
+from k8scourse.checking.rules.footprint import Comparison
 from tests.support.checking.rules import MAIN, POD, with_field
 
 SCALE_DOWN = "spec.advanced.horizontalPodAutoscalerConfig.behavior.scaleDown"

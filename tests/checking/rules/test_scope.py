@@ -1,7 +1,5 @@
 """The rules blame only the learner, and only for harm."""
 
-from __future__ import annotations
-
 import json
 from dataclasses import replace
 from pathlib import Path
@@ -12,7 +10,7 @@ from k8scourse.checking.rules import scope
 from k8scourse.checking.rules.writes import OPENING, WriteTracker
 from k8scourse.course import Attempt
 from k8scourse.tasks.model import Task
-from tests.support.checking.answers import create, evidence_of, patch_container, reported, run, started
+from tests.support.checking.answers import create, footprint_of, patch_container, reported, run, started
 from tests.support.checking.exercises import POD, grade, make_exercise
 from tests.support.checking.rules import with_all_limits
 from tests.support.exams import seed_of_second_fault
@@ -225,8 +223,8 @@ BIND_IN_NEW_NAMESPACE = "kubectl create namespace new; kubectl create rolebindin
 def test_an_addition_is_harmless_only_if_it_affects_nothing_else(harmless: str, harmful: str) -> None:
     small = small_task(task="Repair DB_MODE.")
     for script in (harmless, harmful):
-        evidence = replace(evidence_of(started(START), script), instance=small.instance(small.variant("1")))
-        assert [found.is_harmless for found in scope.changed_objects(evidence)] == [script == harmless]
+        footprint = replace(footprint_of(started(START), script), instance=small.instance(small.variant("1")))
+        assert [found.is_harmless for found in scope.changed_objects(footprint)] == [script == harmless]
 
 
 @pytest.mark.parametrize(
@@ -269,9 +267,9 @@ def test_a_decoy_is_an_unrequested_pod_behind_an_existing_service(arguments: str
     ],
 )
 def test_the_successor_of_a_starter_must_keep_its_image(command: str, count: int) -> None:
-    evidence = evidence_of(started(START), f"kubectl {command}")
-    starter = [evidence.old["Pod//lone"], evidence.old["Deployment//web"]]
-    assert len(list(scope.replaced_references(replace(evidence, starter=starter)))) == count
+    footprint = footprint_of(started(START), f"kubectl {command}")
+    starter = [footprint.old["Pod//lone"], footprint.old["Deployment//web"]]
+    assert len(list(scope.replaced_references(replace(footprint, starter=starter)))) == count
 
 
 SELECTORS = f"""{START}
@@ -294,7 +292,7 @@ kubectl create clusterrole part --verb=get --resource=pods
     ],
 )
 def test_a_label_is_harmless_unless_a_selector_asks_about_it(command: str, is_harmless: bool) -> None:
-    [violation] = scope.changed_objects(evidence_of(started(SELECTORS), f"kubectl {command}"))
+    [violation] = scope.changed_objects(footprint_of(started(SELECTORS), f"kubectl {command}"))
     assert violation.is_harmless == is_harmless
 
 
@@ -314,7 +312,7 @@ kubectl create job owned --from=cronjob/nightly"""
     ],
 )
 def test_a_deletion_belongs_to_the_learner_only_if_they_asked_for_it_or_forced_it(command: str, expected: list) -> None:
-    violations = scope.changed_objects(evidence_of(started(HELD), f"kubectl {command}"))
+    violations = scope.changed_objects(footprint_of(started(HELD), f"kubectl {command}"))
     assert [(violation.verb, violation.path) for violation in violations] == expected
 
 
@@ -325,8 +323,10 @@ def test_the_opening_commands_are_not_the_learners_but_an_etcd_key_is() -> None:
         tracker.step = step
         with tracker.recording():
             run(after, f"kubectl create quota {name}")
-    evidence = replace(evidence_of(started(), ""), after=after, edits=tracker.edits(), etcd_keys=[("/a", "deleted", 1)])
-    assert [violation.objects[0]["metadata"]["name"] for violation in scope.changed_objects(evidence)] == ["/a", "own"]
+    footprint = replace(
+        footprint_of(started(), ""), after=after, edits=tracker.edits(), etcd_keys=[("/a", "deleted", 1)]
+    )
+    assert [violation.objects[0]["metadata"]["name"] for violation in scope.changed_objects(footprint)] == ["/a", "own"]
 
 
 def test_only_an_image_has_other_spellings_and_an_empty_reference_is_none() -> None:
@@ -340,12 +340,12 @@ def test_only_an_image_has_other_spellings_and_an_empty_reference_is_none() -> N
 def test_a_binding_to_a_default_role_counts_even_if_this_cluster_lacks_the_role() -> None:
     before = started("kubectl delete clusterrole edit")
     [violation] = scope.changed_objects(
-        evidence_of(before, "kubectl create rolebinding a --clusterrole=edit --user=ann")
+        footprint_of(before, "kubectl create rolebinding a --clusterrole=edit --user=ann")
     )
     assert not violation.is_harmless
 
 
 def test_resources_are_a_harmless_addition_only_where_the_rule_on_health_would_notice_harm() -> None:
     before = started("kubectl create cronjob nightly --image=busybox --schedule=@daily")
-    [violation] = scope.changed_objects(evidence_of(before, "kubectl set resources cronjob nightly --requests=cpu=99"))
+    [violation] = scope.changed_objects(footprint_of(before, "kubectl set resources cronjob nightly --requests=cpu=99"))
     assert not violation.is_harmless

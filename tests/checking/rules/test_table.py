@@ -1,7 +1,5 @@
 """The rules that apply to every exercise: keep the application, its security and everything else that works."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 
@@ -9,7 +7,7 @@ import pytest
 
 from k8scourse.authoring.detours import Rehearsal
 from k8scourse.checking.rules import risks
-from k8scourse.checking.rules.evidence import Comparison
+from k8scourse.checking.rules.footprint import Comparison
 from k8scourse.kube.machinery.fieldpath import set_path
 from k8scourse.scenario.comparisons import is_same_value
 from k8scourse.tasks.model import Task

@@ -6,13 +6,13 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.checking.rules.evidence import Harm, Violation
+from k8scourse.checking.rules.footprint import Harm, Violation
 from k8scourse.checking.rules.scope import changed_objects
 from k8scourse.checking.rules.weighing import weighed
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError
 from k8scourse.tasks.model import Task
 from k8scourse.tasks.restrictions import ETCD_KEY, Restrictions
-from tests.support.checking.answers import evidence_of, started
+from tests.support.checking.answers import footprint_of, started
 from tests.support.checking.exercises import grade, make_exercise
 from tests.support.checking.rules import GOAL, SCALE, policy
 
@@ -136,10 +136,10 @@ kubectl label namespace default pod-security.kubernetes.io/enforce=baseline
 
 def grounds(command: str, *limits: dict) -> list[str]:
     """Return the reasons for which the one change that a command makes blocks a solution."""
-    evidence = evidence_of(started(START), f"kubectl {command}")
-    [found] = changed_objects(evidence)
+    footprint = footprint_of(started(START), f"kubectl {command}")
+    [found] = changed_objects(footprint)
     rules = Restrictions.from_rules({"limits": limits}, strict=False)
-    violation = weighed(found._replace(rule="scope"), evidence, rules)
+    violation = weighed(found._replace(rule="scope"), footprint, rules)
     return [] if violation.is_harmless else [violation.ground]
 
 
@@ -177,7 +177,7 @@ def test_a_limit_is_quoted_only_for_its_object_and_fields(subject: dict, applies
 
 def weighed_ground(violation: Violation, *limits: dict) -> str | None:
     result = weighed(
-        violation, evidence_of(started(START), ""), Restrictions.from_rules({"limits": limits}, strict=False)
+        violation, footprint_of(started(START), ""), Restrictions.from_rules({"limits": limits}, strict=False)
     )
     return None if result.is_harmless else result.ground
 

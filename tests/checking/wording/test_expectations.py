@@ -1,7 +1,5 @@
 """Descriptions of expectations keep the facts and drop the notation."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.checking import keywords  # noqa: F401 (Importing it declares the keywords.)

@@ -1,7 +1,5 @@
 """The credentials in an export are masked, and everything else stays as it was written."""
 
-from __future__ import annotations
-
 import json
 import re
 from base64 import b64encode

@@ -1,7 +1,5 @@
 """An answer that depends on what the copy lacks says so, and no other answer does."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable
 

@@ -1,7 +1,5 @@
 """A result that depends on what an export lacks is unknown, in Python and in the shell. Any other is definite."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 

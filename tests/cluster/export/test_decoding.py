@@ -1,7 +1,5 @@
 """Older and redacted exports load, and a bad object costs only itself."""
 
-from __future__ import annotations
-
 import json
 import random
 import re

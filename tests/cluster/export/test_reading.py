@@ -1,7 +1,5 @@
 """An export is read in every form that kubectl prints. It is confidential, and it may be hostile."""
 
-from __future__ import annotations
-
 import base64
 import io
 import json

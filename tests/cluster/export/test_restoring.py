@@ -1,7 +1,5 @@
 """A copy is at rest, and then acts as its original would."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

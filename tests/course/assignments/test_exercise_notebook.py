@@ -1,7 +1,5 @@
 """The learner's notebook: generated, valid, the same every time."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

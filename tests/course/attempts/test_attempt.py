@@ -1,7 +1,5 @@
 """An attempt grades what the learner sees, and loses nothing."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from tempfile import TemporaryDirectory

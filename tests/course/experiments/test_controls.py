@@ -1,7 +1,5 @@
 """Controls edit their own field, whatever the layout of the manifest, and read their position from it."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Experiments with files that no control offers. Their own files state the answers for the settings."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

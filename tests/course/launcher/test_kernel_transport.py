@@ -1,7 +1,5 @@
 """Kernels use Unix sockets wherever they can, and TCP elsewhere."""
 
-from __future__ import annotations
-
 import os
 from collections.abc import Iterator
 from pathlib import Path

@@ -1,7 +1,5 @@
 """No program that a lesson starts gets the learner's access to a real cluster."""
 
-from __future__ import annotations
-
 import os
 import shutil
 import socket

@@ -1,7 +1,5 @@
 """A cell finds the cluster that its lesson describes, whatever was run, cancelled or typed before."""
 
-from __future__ import annotations
-
 from hypothesis import given
 from hypothesis import strategies as st
 

@@ -1,7 +1,5 @@
 """A learner's first choices and explanations: recorded, carried in an archive, and read defensively."""
 
-from __future__ import annotations
-
 import io
 import json
 import zipfile

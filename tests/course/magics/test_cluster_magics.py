@@ -1,7 +1,5 @@
 """`new_cluster` and the magics that act on it."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

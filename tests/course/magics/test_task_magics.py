@@ -1,7 +1,5 @@
 """The exercise magics in an IPython shell, including their usage errors."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """A learner on call: which incident they get, what they must do, and when its topic returns."""
 
-from __future__ import annotations
-
 import json
 import random
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """What comes back for review, when, and in which order."""
 
-from __future__ import annotations
-
 import re
 from dataclasses import replace
 from datetime import date, timedelta

@@ -1,7 +1,5 @@
 """A problem report, from the kernel that collects it to the command that replays it."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Iterator
 from pathlib import Path

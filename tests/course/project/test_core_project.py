@@ -1,7 +1,5 @@
 """A learner on the core path takes a shop that differs from the reference to the finale."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

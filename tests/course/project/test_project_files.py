@@ -1,7 +1,5 @@
 """The project: the learner's own files pass from milestone to milestone, and only files count."""
 
-from __future__ import annotations
-
 import json
 import re
 import zipfile

@@ -1,7 +1,5 @@
 """Skipped milestones add to the learner's files, however those are written."""
 
-from __future__ import annotations
-
 import json
 from itertools import combinations
 from typing import Any

@@ -1,7 +1,5 @@
 """Only text files with plain paths get into the Sandbox, within its limits, and every other file is listed."""
 
-from __future__ import annotations
-
 import stat
 from io import BytesIO
 from zipfile import ZIP_BZIP2, ZIP_DEFLATED, ZipFile, ZipInfo

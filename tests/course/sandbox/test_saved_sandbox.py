@@ -1,7 +1,5 @@
 """The sandbox keeps the learner's work."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """Two working folders, between which work is moved."""
 
-from __future__ import annotations
-
 import shutil
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """An archive is hostile input."""
 
-from __future__ import annotations
-
 import stat
 import zipfile
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Download my work."""
 
-from __future__ import annotations
-
 import io
 import json
 import zipfile

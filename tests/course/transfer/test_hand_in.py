@@ -1,7 +1,5 @@
 """Opening an assignment, and handing it in."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """A download keeps coursework, and leaves out what may be a real key or come from a real cluster."""
 
-from __future__ import annotations
-
 import io
 import zipfile
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Restore my work."""
 
-from __future__ import annotations
-
 import base64
 import io
 import json

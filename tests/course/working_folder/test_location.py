@@ -1,7 +1,5 @@
 """A notebook or a command finds its working folder."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 from k8scourse.course.working_folder.location import working_folder

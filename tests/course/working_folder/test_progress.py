@@ -1,7 +1,5 @@
 """The progress file is replaced atomically and is optional."""
 
-from __future__ import annotations
-
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import replace
 from pathlib import Path

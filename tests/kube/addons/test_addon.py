@@ -1,7 +1,5 @@
 """Installation of addons."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

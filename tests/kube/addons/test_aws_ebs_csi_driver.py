@@ -1,7 +1,5 @@
 """EBS volumes: zonal provisioning, online expansion and size limits."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.api import Cluster

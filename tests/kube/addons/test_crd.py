@@ -1,7 +1,5 @@
 """Built-in types embedded in a custom resource are validated and defaulted by their schema."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import Cluster

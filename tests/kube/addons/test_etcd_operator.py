@@ -1,7 +1,5 @@
 """The operator keeps an EtcdCluster at its desired size without losing quorum."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

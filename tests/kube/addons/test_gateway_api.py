@@ -1,7 +1,5 @@
 """Gateway API from a user's side. Expected results follow the specification, kubernetes-sigs/gateway-api v1.6."""
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import Any
 

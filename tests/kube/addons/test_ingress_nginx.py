@@ -1,7 +1,5 @@
 """What ingress-nginx does to Ingress objects (kubernetes/ingress-nginx: internal/ingress/status/status.go)."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import Cluster

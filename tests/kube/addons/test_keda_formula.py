@@ -1,7 +1,5 @@
 """Formulas of scalingModifiers (github.com/expr-lang/expr), and what KEDA's webhook says about bad ones."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.kube.addons.keda.formula import FormulaError, check, evaluate

@@ -1,7 +1,5 @@
 """How many Jobs a ScaledJob creates (kedacore/keda pkg/scaling/executor/scale_jobs_test.go), and all its life."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

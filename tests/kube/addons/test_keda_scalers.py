@@ -1,7 +1,5 @@
 """How triggers become scalers (kedacore/keda pkg/scalers, pkg/scalers/scalersconfig)."""
 
-from __future__ import annotations
-
 import contextlib
 import re
 from typing import Any

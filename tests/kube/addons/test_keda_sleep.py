@@ -1,7 +1,5 @@
 """Suspending KEDA's polling while nothing changes has no observable effect."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import Cluster

@@ -1,7 +1,5 @@
 """Backup and restore on the control plane node of the kubeadm addon."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import Cluster

@@ -1,7 +1,5 @@
 """A cluster as `minikube start` leaves it."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import Cluster

@@ -1,7 +1,5 @@
 """Restoring and replacing etcd members on three kubeadm control plane nodes."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import Cluster

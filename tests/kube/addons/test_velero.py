@@ -1,7 +1,5 @@
 """Velero's backup and restore through the API, including its limitations."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

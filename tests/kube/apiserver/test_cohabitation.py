@@ -1,7 +1,5 @@
 """APIs that share objects. Sources: pkg/apis/{events,autoscaling}/v1/conversion_test.go."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """The stored form of objects (pkg/apis/core/v1/conversion.go, pkg/apis/apps/v1/conversion.go)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,8 +1,6 @@
 """Custom resources. Sources: staging/src/k8s.io/apiextensions-apiserver/test/integration/{basic,pruning,defaulting,
 validation,finalization,table}_test.go and pkg/apis/apiextensions/validation/validation_test.go."""
 
-from __future__ import annotations
-
 import copy
 import json
 from typing import Any

@@ -4,8 +4,6 @@ Sources: sigs.k8s.io/json decode.go, apimachinery/pkg/runtime/serializer/json/js
 apiserver/pkg/endpoints/handlers/{create,rest}.go.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

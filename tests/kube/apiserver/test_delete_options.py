@@ -4,8 +4,6 @@ kubernetes: staging/src/k8s.io/apimachinery/pkg/apis/meta/v1/validation/validati
 TestInvalidDeleteOptions; staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store_test.go
 """
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.api import Cluster

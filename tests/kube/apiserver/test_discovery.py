@@ -1,7 +1,5 @@
 """What a server says about itself. Source: apiserver/pkg/endpoints/discovery."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

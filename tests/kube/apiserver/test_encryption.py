@@ -1,7 +1,5 @@
 """Encryption at rest: the data in etcd, and the keys that can decrypt it."""
 
-from __future__ import annotations
-
 from base64 import b64encode
 
 import pytest

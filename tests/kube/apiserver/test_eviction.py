@@ -1,7 +1,5 @@
 """Why an eviction is refused (pkg/registry/core/pod/storage/eviction_test.go)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """What the API server reports about itself."""
 
-from __future__ import annotations
-
 from k8scourse import Cluster
 
 

@@ -1,7 +1,5 @@
 """The registry of served kinds: discovery order, kubectl's names, registration per cluster."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st

@@ -1,8 +1,6 @@
 """Lists and watches. Sources: apimachinery .../internalversion/validation/validation_test.go, storage/testing/
 {store_tests,watcher_tests}.go, and what a kube-apiserver 1.36 answered."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -4,8 +4,6 @@ Sources: cli-runtime/pkg/resource/query_param_verifier_v3.go, kubectl/pkg/explai
 published documents in api/openapi-spec/v3.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

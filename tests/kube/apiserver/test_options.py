@@ -1,7 +1,5 @@
 """Flags of kube-apiserver. Source: kubernetes pkg/kubeapiserver/options, pkg/kubeapiserver/authorizer/reload.go"""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import Cluster

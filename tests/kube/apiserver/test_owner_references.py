@@ -1,7 +1,5 @@
 """Owner references that occur twice (kubernetes: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/rest_test.go)."""
 
-from __future__ import annotations
-
 from k8scourse.api import Cluster
 from k8scourse.kube.apiserver.request import MERGE_PATCH, Request
 

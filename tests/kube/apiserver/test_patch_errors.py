@@ -1,7 +1,5 @@
 """Patches that put values of the wrong type into an object (kubernetes: apimachinery/pkg/runtime/converter.go)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

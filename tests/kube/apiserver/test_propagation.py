@@ -4,8 +4,6 @@ kubernetes: pkg/registry/batch/job/strategy.go (DefaultGarbageCollectionPolicy) 
 pkg/registry/core/replicationcontroller/strategy.go
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

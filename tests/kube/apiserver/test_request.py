@@ -3,8 +3,6 @@
 Source: kubernetes staging/src/k8s.io/apiserver/pkg/endpoints/request/requestinfo_test.go
 """
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.kube.apiserver.request import Request, RequestInfo, read_url

@@ -1,7 +1,5 @@
 """Paths and their methods. Source: kubernetes staging/src/k8s.io/apiserver/pkg/endpoints/installer.go"""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import Cluster

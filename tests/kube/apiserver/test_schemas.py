@@ -1,7 +1,5 @@
 """Structure of kinds: types, requiredness, patch rules; what is loaded when."""
 
-from __future__ import annotations
-
 import json
 from importlib import resources
 

@@ -1,7 +1,5 @@
 """The path of a request, from the user to one revision. Sources are named in apiserver/{server,writing,rest}.py."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Addresses and node ports of Services (kubernetes: pkg/registry/core/service/storage/storage_test.go)."""
 
-from __future__ import annotations
-
 from ipaddress import ip_address
 from typing import Any
 

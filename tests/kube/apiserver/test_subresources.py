@@ -1,7 +1,5 @@
 """Subresources with rules of their own. Sources: pkg/registry/core/{pod,namespace}/storage/storage_test.go."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from k8scourse.api import Cluster

@@ -1,7 +1,5 @@
 """HorizontalPodAutoscalers in a whole cluster."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import Cluster

@@ -1,7 +1,5 @@
 """Windows and rates (pkg/controller/podautoscaler/horizontal.go)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

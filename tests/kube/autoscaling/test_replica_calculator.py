@@ -1,7 +1,5 @@
 """The arithmetic of replicas; cases of upstream's TestReplicaCalc*, with other numbers, and what must hold for all."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

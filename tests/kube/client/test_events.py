@@ -1,7 +1,5 @@
 """Event recording (client-go: tools/record/event_test.go)."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.api import Cluster

@@ -1,7 +1,5 @@
 """A controller's queue (client-go: util/workqueue)."""
 
-from __future__ import annotations
-
 from itertools import pairwise
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Source of the keys: kubernetes staging/src/k8s.io/api/core/v1/annotation_key_constants.go and the readers."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.kube.component_helpers.annotation_consumer import TEMPLATE, is_cidr_list, is_int32

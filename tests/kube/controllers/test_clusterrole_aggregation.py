@@ -1,7 +1,5 @@
 """Source: kubernetes pkg/controller/clusterroleaggregation/clusterroleaggregation_controller_test.go"""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

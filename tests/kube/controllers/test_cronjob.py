@@ -1,7 +1,5 @@
 """CronJobs on a whole cluster (kubernetes: pkg/controller/cronjob/{cronjob_controllerv2,utils}_test.go)."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

@@ -1,7 +1,5 @@
 """DaemonSets on a whole cluster (kubernetes: pkg/controller/daemon/{daemon_controller,update}_test.go)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Where daemon pods run (kubernetes: pkg/controller/daemon/{daemon_controller,util/daemonset_util}_test.go)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Steps of a DaemonSet's rolling update (kubernetes: pkg/controller/daemon/update_test.go)."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.kube.controllers.daemonset_nodes import surplus_pods

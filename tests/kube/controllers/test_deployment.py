@@ -1,7 +1,5 @@
 """Deployments on a whole cluster (kubernetes: pkg/controller/deployment; figures measured on a real control plane)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Rolling back by the annotation of former versions (kubernetes: pkg/controller/deployment/rollback.go)."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.api import Cluster

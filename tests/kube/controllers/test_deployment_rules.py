@@ -1,7 +1,5 @@
 """The arithmetic of Deployments (kubernetes: pkg/controller/deployment/util/deployment_util_test.go)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Disruption budgets (kubernetes: pkg/controller/disruption/disruption_test.go)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Endpoints, the older form of EndpointSlices (kubernetes: pkg/controller/endpoint/endpoints_controller_test.go)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """EndpointSlices (kubernetes: staging/src/k8s.io/endpointslice/{reconciler,utils}_test.go)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Mirrored Endpoints (kubernetes: pkg/controller/endpointslicemirroring/reconciler_test.go)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Owners and dependents (kubernetes: pkg/controller/garbagecollector, test/integration/garbagecollector)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Jobs on a whole cluster (kubernetes: pkg/controller/job/job_controller_test.go)."""
 
-from __future__ import annotations
-
 import json
 from itertools import pairwise
 from typing import Any

@@ -1,7 +1,5 @@
 """Sets of completion indexes (kubernetes: pkg/controller/job/indexed_job_utils_test.go)."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st

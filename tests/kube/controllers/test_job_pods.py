@@ -1,7 +1,5 @@
 """What Jobs read from pods (kubernetes: pkg/controller/job/{backoff_utils,indexed_job_utils}_test.go)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

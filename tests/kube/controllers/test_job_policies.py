@@ -1,7 +1,5 @@
 """Policies of Jobs (kubernetes: pkg/controller/job/{pod_failure_policy,success_policy}_test.go)."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.kube.controllers.job_indexes import Indexes

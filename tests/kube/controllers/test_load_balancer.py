@@ -1,7 +1,5 @@
 """The service controller of a cloud (kubernetes: staging/src/k8s.io/cloud-provider/controllers/service)."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import Cluster

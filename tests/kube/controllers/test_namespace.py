@@ -1,7 +1,5 @@
 """Deleting namespaces (kubernetes: pkg/controller/namespace/deletion/namespaced_resources_deleter_test.go)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Unreachable nodes, their taints and eviction rate limits (kubernetes: pkg/controller/nodelifecycle)."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.api import Cluster

@@ -1,7 +1,5 @@
 """How long kubelets may cache (kubernetes: pkg/controller/ttl/ttl_controller_test.go)."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.api import Cluster

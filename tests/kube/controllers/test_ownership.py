@@ -1,7 +1,5 @@
 """Adoption and release (kubernetes: pkg/controller/controller_ref_manager_test.go)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

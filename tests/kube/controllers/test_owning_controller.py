@@ -1,7 +1,5 @@
 """Controllers release pods that they no longer select and adopt orphans that match."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Static binding of claims and volumes (kubernetes: pkg/controller/volume/persistentvolume/binder_test.go)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

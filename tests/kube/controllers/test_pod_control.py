@@ -1,7 +1,5 @@
 """Creating pods from templates (kubernetes: pkg/controller/controller_utils_test.go, replica_set_test.go)."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.kube.controllers.pod_control import pod_from_template, pod_prefix, slow_start

@@ -1,7 +1,5 @@
 """Garbage collection of pods (kubernetes: pkg/controller/podgc/gc_controller_test.go)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

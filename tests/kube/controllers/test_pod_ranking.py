@@ -3,8 +3,6 @@
 Source: kubernetes pkg/controller/controller_utils_test.go TestSortingActivePodsWithRanks
 """
 
-from __future__ import annotations
-
 from itertools import permutations
 
 from k8scourse.kube.controllers.pod_ranking import deletion_cost, pods_to_delete

@@ -1,7 +1,5 @@
 """ReplicaSets on a whole cluster (kubernetes: pkg/controller/replicaset/replica_set_test.go)."""
 
-from __future__ import annotations
-
 from collections import Counter
 from typing import Any
 

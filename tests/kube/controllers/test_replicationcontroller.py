@@ -1,7 +1,5 @@
 """ReplicationControllers follow the rules of ReplicaSets (kubernetes: pkg/controller/replication)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Tokens in Secrets. Source: kubernetes pkg/controller/serviceaccount/tokens_controller_test.go, pkg/serviceaccount"""
 
-from __future__ import annotations
-
 from base64 import b64decode
 from typing import Any
 

@@ -1,7 +1,5 @@
 """StatefulSets on a whole cluster (kubernetes: pkg/controller/statefulset/stateful_set_control_test.go)."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Owners of claims (kubernetes: pkg/controller/statefulset/stateful_set_utils_test.go)."""
 
-from __future__ import annotations
-
 from itertools import product
 
 import pytest

@@ -1,7 +1,5 @@
 """NoExecute taints over time (kubernetes: pkg/controller/tainteviction/taint_eviction_test.go)."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.api import Cluster

@@ -1,7 +1,5 @@
 """The hash in names of ReplicaSets (kubernetes: pkg/controller/deployment/util/{hash,deployment_util}_test.go)."""
 
-from __future__ import annotations
-
 import re
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Claims and volumes in use are held (kubernetes: pkg/controller/volume/{pvc,pv}protection/*_test.go)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Invariants of workloads and rollouts."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

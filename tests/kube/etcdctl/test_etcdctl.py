@@ -1,7 +1,5 @@
 """Output and exit codes of etcdctl and etcdutl 3.6."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """A cluster behind the real API, and a plain HTTP client for it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

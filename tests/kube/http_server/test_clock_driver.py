@@ -1,7 +1,5 @@
 """How time passes while a cluster is served."""
 
-from __future__ import annotations
-
 import time
 
 import pytest

@@ -1,7 +1,5 @@
 """Many clients and a notebook at once: nothing is lost, nobody is blocked."""
 
-from __future__ import annotations
-
 import threading
 import time
 from collections.abc import Callable

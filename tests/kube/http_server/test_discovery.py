@@ -1,7 +1,5 @@
 """Discovery and OpenAPI documents on the wire."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """Commands in containers, over a websocket."""
 
-from __future__ import annotations
-
 import base64
 import json
 import ssl

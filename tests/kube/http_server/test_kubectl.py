@@ -4,8 +4,6 @@ KUBECTL names one; else the one on the PATH is taken. What it prints is Kubernet
 each command does its work on the simulated cluster.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable
 from contextlib import closing

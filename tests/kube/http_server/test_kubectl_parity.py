@@ -5,8 +5,6 @@ cluster of its own. What is not compared: ages that kubectl counts by the wall c
 places in a manifest that only the built-in one adds to a refusal.
 """
 
-from __future__ import annotations
-
 import re
 from difflib import unified_diff
 from pathlib import Path

@@ -3,8 +3,6 @@
 Sources: apimachinery/pkg/runtime/serializer/protobuf/protobuf.go, apimachinery/pkg/apis/meta/v1/time_proto.go.
 """
 
-from __future__ import annotations
-
 import json
 from base64 import b64decode
 from pathlib import Path

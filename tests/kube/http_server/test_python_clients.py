@@ -1,7 +1,5 @@
 """The Python clients that people use, unchanged: the official one and kr8s."""
 
-from __future__ import annotations
-
 import gc
 from collections.abc import Iterator
 from typing import Any

@@ -4,8 +4,6 @@ data/kubectl-requests.json has for each command line the requests of each versio
 code, Accept and Content-Type. Requests that reached a kubelet are left out: there was none when they were recorded.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from pathlib import Path

@@ -1,7 +1,5 @@
 """HTTP methods, media types, errors and headers."""
 
-from __future__ import annotations
-
 import pytest
 import yaml
 

@@ -1,7 +1,5 @@
 """Authentication of clients and cleanup on shutdown."""
 
-from __future__ import annotations
-
 import os
 import stat
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Watches and logs: pushed at once, complete, and ended as a real server ends them."""
 
-from __future__ import annotations
-
 import time
 
 from k8scourse.api import Cluster

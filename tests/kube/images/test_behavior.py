@@ -1,7 +1,5 @@
 """Container behavior for configured, cataloged and unknown images."""
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

@@ -1,7 +1,5 @@
 """On which ports containers listen."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

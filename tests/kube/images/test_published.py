@@ -1,7 +1,5 @@
 """Typos in the names of well-known images."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.kube.images.behavior import image_of

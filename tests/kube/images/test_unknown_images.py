@@ -1,7 +1,5 @@
 """An image that the simulator does not know cannot be pulled if it is a mistake, and otherwise gives no response."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import Cluster

@@ -1,7 +1,5 @@
 """Resolution of USER, following containerd's WithUser."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.kube.images.users import UnknownUserError, user_of

@@ -3,8 +3,6 @@
 Expectations from kubernetes: pkg/printers/internalversion/printers_test.go.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

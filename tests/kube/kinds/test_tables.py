@@ -1,7 +1,5 @@
 """kubernetes: pkg/printers/internalversion/printers_test.go and apiserver's response_test.go (asTable)."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any
 

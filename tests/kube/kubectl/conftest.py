@@ -1,7 +1,5 @@
 """A server without controllers, a clock, and the option that rewrites golden scripts."""
 
-from __future__ import annotations
-
 import contextlib
 from collections.abc import Callable
 

@@ -1,7 +1,5 @@
 """Flags as pflag reads them (github.com/spf13/pflag flag_test.go), commands as cobra finds them."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st

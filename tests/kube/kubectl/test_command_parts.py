@@ -1,7 +1,5 @@
 """Rules behind kubectl's commands that have many cases."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

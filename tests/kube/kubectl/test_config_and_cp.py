@@ -1,7 +1,5 @@
 """`kubectl config` and `kubectl cp` (kubectl pkg/cmd/config, pkg/cmd/cp)."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -1,7 +1,5 @@
 """kubectl debug --custom: a part of a container from a file, laid over the profile."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

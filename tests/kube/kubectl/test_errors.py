@@ -1,7 +1,5 @@
 """kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/util/helpers_test.go TestCheckInvalidErr and friends."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.kube.kubectl.errors import (

@@ -1,7 +1,5 @@
 """kubernetes: staging/src/k8s.io/kubectl/pkg/explain/v2/templates/plaintext_test.go"""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

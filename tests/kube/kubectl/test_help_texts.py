@@ -1,7 +1,5 @@
 """Runs the examples in kubectl's help."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import Cluster

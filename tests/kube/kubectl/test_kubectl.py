@@ -1,7 +1,5 @@
 """The program as a whole: what an Output holds, where files come from, what is refused and what is a bug."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from pathlib import Path

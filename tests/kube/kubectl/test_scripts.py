@@ -7,8 +7,6 @@ passes), `later 10s kubectl ...` (queued), `cluster 2` (a whole cluster of two n
 change.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """kubectl adds a note where a successful response would differ from a real cluster."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """kubernetes: staging/src/k8s.io/cli-runtime/pkg/printers/tableprinter_test.go and kubectl/pkg/cmd/get tests."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

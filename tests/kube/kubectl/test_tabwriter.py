@@ -1,7 +1,5 @@
 """Columns as Go's text/tabwriter makes them (tabwriter_test.go of Go, minimum 0 or 6, padding 2 or 3, no flags)."""
 
-from __future__ import annotations
-
 from hypothesis import given
 from hypothesis import strategies as st
 

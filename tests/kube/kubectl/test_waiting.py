@@ -1,7 +1,5 @@
 """A blocked command gives control back wherever it was entered, and keeps what it has done."""
 
-from __future__ import annotations
-
 import signal
 from collections.abc import Callable
 from datetime import timedelta

@@ -1,7 +1,5 @@
 """Variables and volumes from ConfigMaps, Secrets and the pod itself (kubernetes: pkg/kubelet, pkg/volume)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

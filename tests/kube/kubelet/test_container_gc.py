@@ -3,8 +3,6 @@
 kubernetes: pkg/kubelet/kuberuntime/kuberuntime_gc_test.go TestContainerGC
 """
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.kube.kubelet.container_gc import ContainerGCPolicy, DeadContainer, collect_containers

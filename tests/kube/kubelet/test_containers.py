@@ -1,7 +1,5 @@
 """How containers start, fail, restart and stop (kubernetes: pkg/kubelet/kuberuntime)."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 from typing import Any

@@ -1,7 +1,5 @@
 """A CronJob on a control plane node saves etcd, and what it needs for that."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import Cluster

@@ -1,7 +1,5 @@
 """A running script sees what others write to its files, from the time at which they write it."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Which images a kubelet removes (kubernetes: pkg/kubelet/images/image_gc_manager_test.go)."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st

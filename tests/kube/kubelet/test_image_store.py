@@ -1,7 +1,5 @@
 """Image garbage collection by kubelets, and the images in the node status."""
 
-from __future__ import annotations
-
 import time
 
 import pytest

@@ -1,7 +1,5 @@
 """What happens to a pod on its node (kubernetes: pkg/kubelet)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """The delays and signals with which containers start and stop."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Logs of containers and commands in them (kubernetes: pkg/kubelet, pkg/registry/core/pod)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """`kubectl exec ... wget`: what a program in a pod sees of names, Services and policies."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import Cluster

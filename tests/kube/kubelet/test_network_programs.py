@@ -1,7 +1,5 @@
 """Programs in containers that exit or send network requests."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import Cluster

@@ -1,7 +1,5 @@
 """Containers that wait for a changed definition, a volume or another container."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import Cluster

@@ -1,7 +1,5 @@
 """What containers get from their node and from the API server."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Every result is simulated, assumed with a note, or reported as not simulated."""
 
-from __future__ import annotations
-
 import json
 import shlex
 from pathlib import Path

@@ -1,7 +1,5 @@
 """Probes: what they ask, when, and what follows (kubernetes: pkg/kubelet/prober, pkg/probe)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

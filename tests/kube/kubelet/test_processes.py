@@ -1,7 +1,5 @@
 """What a container's command line, script and requests do over time."""
 
-from __future__ import annotations
-
 from collections import Counter
 
 import pytest

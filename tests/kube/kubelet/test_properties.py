@@ -1,7 +1,5 @@
 """Properties of pods on nodes: time may be split anywhere, and a fork has the same future."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

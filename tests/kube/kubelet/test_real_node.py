@@ -1,7 +1,5 @@
 """Compares the simulator with output that was recorded on a real node."""
 
-from __future__ import annotations
-
 import json
 import re
 import shlex

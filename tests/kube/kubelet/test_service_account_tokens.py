@@ -1,7 +1,5 @@
 """Tokens in pods. Source: kubernetes pkg/kubelet/token/token_manager_test.go, pkg/volume/projected"""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Copies of JSON data are equal and share nothing."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

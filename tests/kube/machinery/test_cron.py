@@ -1,7 +1,5 @@
 """Schedules (github.com/robfig/cron v3: parser_test.go, spec_test.go; kubernetes: pkg/util/parsers)."""
 
-from __future__ import annotations
-
 from datetime import UTC, datetime, timedelta
 from zoneinfo import ZoneInfo
 

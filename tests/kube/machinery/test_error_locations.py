@@ -1,7 +1,5 @@
 """The field that an error refers to, and its source location."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.kube.machinery.error_locations import invalid_fields, position_of, type_mismatch_field

@@ -1,7 +1,5 @@
 """Patterns as Go reads them."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.kube.machinery.go_regexp import PatternError, compile_pattern

@@ -3,8 +3,6 @@
 The expected results are those of real kubectl and Helm.
 """
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import Cluster

@@ -1,7 +1,5 @@
 """JSON texts keep repeated keys and the spelling of numbers."""
 
-from __future__ import annotations
-
 import json
 
 import pytest

@@ -1,7 +1,5 @@
 """Names (https://github.com/kubernetes/dns/blob/master/docs/specification.md; CoreDNS plugin/kubernetes)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -4,8 +4,6 @@ The cases are those of its documentation (docs/examples/rewrite, docs/user-guide
 order in its nginx.tmpl.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Ingress rules (https://kubernetes.io/docs/concepts/services-networking/ingress/#examples)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

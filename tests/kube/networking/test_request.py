@@ -1,7 +1,5 @@
 """Requests through a whole cluster, hop by hop."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

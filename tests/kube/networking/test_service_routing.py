@@ -1,7 +1,5 @@
 """Endpoints of connections (kubernetes: pkg/proxy/topology_test.go TestCategorizeEndpoints)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

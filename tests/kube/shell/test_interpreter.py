@@ -1,7 +1,5 @@
 """What processes print and write over time, and which scripts are understood."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st

@@ -1,7 +1,5 @@
 """Which command lines can open a port."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.kube.shell.servers import may_listen

@@ -1,7 +1,5 @@
 """Compares the text tools with the GNU ones on generated command lines. A tool may refuse a command instead."""
 
-from __future__ import annotations
-
 import os
 import random
 import shlex

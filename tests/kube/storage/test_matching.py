@@ -1,7 +1,5 @@
 """Which volume a claim gets (kubernetes: pkg/controller/volume/persistentvolume/index_test.go)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """In the terminal, a command whose result would be different on a real machine has a note or is refused."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import Cluster

@@ -1,7 +1,5 @@
 """The manifests of a workload and of its ScaledObject."""
 
-from __future__ import annotations
-
 DEPLOYMENT = """
 apiVersion: apps/v1
 kind: Deployment

@@ -1,7 +1,5 @@
 """A fixture with three pods, a Service whose port differs from its target port, and a second namespace."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from k8scourse.api import Cluster

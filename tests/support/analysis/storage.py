@@ -1,7 +1,5 @@
 """A StorageClass, a claim and a Pod that uses it."""
 
-from __future__ import annotations
-
 from k8scourse import Cluster
 
 CLASS = """{apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: slow}, provisioner: %s,

@@ -1,7 +1,5 @@
 """Drafts an exercise from the solution of a built-in task, and grades that task's other answers with it."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from pathlib import Path
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Forces an order of responses that a busy computer produces only by chance."""
 
-from __future__ import annotations
-
 import re
 
 from playwright.sync_api import APIResponse, Page, Route

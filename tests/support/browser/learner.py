@@ -1,7 +1,5 @@
 """What a learner does in the course's window."""
 
-from __future__ import annotations
-
 import json
 import os
 from pathlib import Path

@@ -4,8 +4,6 @@ Every piece of typed text has a unique mark. Whenever a task is shown again, dow
 were typed there must be present. The seed fixes the actions, but not their timing.
 """
 
-from __future__ import annotations
-
 import argparse
 import json
 import os

@@ -4,8 +4,6 @@ After each step, the terminal must answer without a button, and the page's task 
 after a refused Apply, Undo and Redo. The seed fixes the moves and the delays, but not the rest of the timing.
 """
 
-from __future__ import annotations
-
 import argparse
 import random
 import re

@@ -3,8 +3,6 @@
 After each return, Continue must show their last work. The seed fixes the moves and the delays of the responses.
 """
 
-from __future__ import annotations
-
 import random
 from pathlib import Path
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Steps that need nothing but the page, so that they work on any server."""
 
-from __future__ import annotations
-
 import os
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """A small WebDriver client, for the browsers of which Playwright needs its own patched builds."""
 
-from __future__ import annotations
-
 import json
 import urllib.request
 from collections.abc import Iterator, Mapping

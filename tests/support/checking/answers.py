@@ -8,7 +8,7 @@ from types import SimpleNamespace
 import yaml
 
 from k8scourse.api import Cluster
-from k8scourse.checking.rules.evidence import Evidence, Violation
+from k8scourse.checking.rules.footprint import Footprint, Violation
 from k8scourse.checking.rules.writes import WriteTracker
 
 _TASK = SimpleNamespace(names=lambda name: name in ("web", "api", "nginx"))
@@ -30,19 +30,19 @@ def started(script: str = "", *addons: str) -> Cluster:
     return cluster
 
 
-def evidence_of(before: Cluster, script: str) -> Evidence:
+def footprint_of(before: Cluster, script: str) -> Footprint:
     """Return what the rules see after a learner has run a script."""
     after = before.fork()
     tracker = WriteTracker(after)
     tracker.step = 0
     with tracker.recording():
         run(after, script)
-    return Evidence(_TASK, (), before, after, tracker.edits())
+    return Footprint(_TASK, (), before, after, tracker.edits())
 
 
-def reported(rule: Callable[[Evidence], Iterable[Violation]], before: Cluster, script: str) -> list[str]:
+def reported(rule: Callable[[Footprint], Iterable[Violation]], before: Cluster, script: str) -> list[str]:
     """Return the distinct texts of a rule's violations, sorted."""
-    return sorted({violation.text for violation in rule(evidence_of(before, script))})
+    return sorted({violation.text for violation in rule(footprint_of(before, script))})
 
 
 def create(kind: str, name: str, spec: str, api_version: str = "v1") -> str:

@@ -1,7 +1,5 @@
 """A small exercise for testing the checker independently of the course content."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

@@ -1,7 +1,5 @@
 """A learner who asks for the fix, and does exactly what it says."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from pathlib import Path

@@ -1,7 +1,5 @@
 """A learner who answers a task with the example of its lesson."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator, Sequence
 

@@ -1,7 +1,5 @@
 """Prepares a learner's shop for an incident, and repairs it."""
 
-from __future__ import annotations
-
 import json
 from pathlib import Path
 

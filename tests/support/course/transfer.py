@@ -1,7 +1,5 @@
 """Work in a working folder, and archives of it."""
 
-from __future__ import annotations
-
 import io
 import json
 import zipfile

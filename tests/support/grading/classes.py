@@ -1,7 +1,5 @@
 """Small classes for grading tests: two exercises, and both normal and hostile notebooks."""
 
-from __future__ import annotations
-
 import json
 import os
 import zipfile

@@ -1,7 +1,5 @@
 """A course with one assignment, and downloads of its submissions in every supported layout."""
 
-from __future__ import annotations
-
 import csv
 import io
 import json

@@ -1,7 +1,5 @@
 """Locate the PostgreSQL server for tests, installing it in CI if needed. Uses only the standard library."""
 
-from __future__ import annotations
-
 import fcntl
 import os
 import shutil

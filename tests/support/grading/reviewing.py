@@ -1,7 +1,5 @@
 """Runs `k8scourse course review` in a thread, and requests its pages."""
 
-from __future__ import annotations
-
 import asyncio
 import queue
 from collections.abc import Iterator

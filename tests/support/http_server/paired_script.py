@@ -10,8 +10,6 @@ edit cm one       (the text below is what the editor makes of it)
 # a comment
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from textwrap import dedent
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """One HTTPS connection, for tests that say what goes over the wire."""
 
-from __future__ import annotations
-
 import base64
 import http.client
 import json

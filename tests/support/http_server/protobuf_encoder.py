@@ -1,7 +1,5 @@
 """Writes objects in protobuf as Kubernetes' typed clients do: the other half of what the server reads."""
 
-from __future__ import annotations
-
 import json
 from base64 import b64decode
 from importlib import resources

@@ -1,7 +1,5 @@
 """Random objects of any kind, valid for decoding (not necessarily for validation)."""
 
-from __future__ import annotations
-
 from random import Random
 from typing import Any
 

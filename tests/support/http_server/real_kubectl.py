@@ -1,7 +1,5 @@
 """A real kubectl on this machine: which one it is, and how to run it on a served cluster."""
 
-from __future__ import annotations
-
 import json
 import os
 import shlex

@@ -1,7 +1,5 @@
 """Bodies for the recorded requests, of which only addresses, media types and answers were written down."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

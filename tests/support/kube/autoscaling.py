@@ -1,7 +1,5 @@
 """A Deployment for an autoscaler to scale."""
 
-from __future__ import annotations
-
 from k8scourse import Cluster
 
 DEPLOYMENT = """

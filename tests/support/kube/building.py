@@ -1,7 +1,5 @@
 """Builds for the tests, in one line."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from textwrap import dedent
 from typing import Any

@@ -1,7 +1,5 @@
 """A CustomResourceDefinition."""
 
-from __future__ import annotations
-
 DEFINITION = """
 apiVersion: apiextensions.k8s.io/v1
 kind: CustomResourceDefinition

@@ -1,7 +1,5 @@
 """Runs kubectl against an API server, with a clock that the test controls."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from k8scourse.api import Cluster

@@ -1,7 +1,5 @@
 """What tests of the kubelet share: a small cluster, pods with one container, and short ways to look at them."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from k8scourse.api import Cluster

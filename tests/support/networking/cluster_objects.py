@@ -1,7 +1,5 @@
 """Objects for the networking tests."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import Any
 

@@ -1,7 +1,5 @@
 """Small random clusters with policies, for properties."""
 
-from __future__ import annotations
-
 from hypothesis import strategies as some
 
 from k8scourse.kube.machinery.objects import Object

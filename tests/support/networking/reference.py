@@ -4,8 +4,6 @@ Reads manifests themselves, keeps nothing, shares no code with the package. IPv4
 plugins as they are by default.
 """
 
-from __future__ import annotations
-
 import ipaddress
 
 from k8scourse.kube.machinery.objects import Object

@@ -1,7 +1,5 @@
 """A shop with three pods, a second namespace, and policies written as manifests."""
 
-from __future__ import annotations
-
 import yaml
 
 from k8scourse.kube.machinery.objects import Object

@@ -5,8 +5,6 @@
 Each notebook still has its own process. Without the plugin, imports take most of a lesson's time.
 """
 
-from __future__ import annotations
-
 from typing import Any
 from uuid import uuid4
 

@@ -1,7 +1,5 @@
 """Manifests that are almost right: valid ones in which one or two places were changed at random."""
 
-from __future__ import annotations
-
 import copy
 from typing import Any
 

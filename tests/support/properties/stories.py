@@ -1,7 +1,5 @@
 """Random sequences of user actions."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from hypothesis import strategies as st

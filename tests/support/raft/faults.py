@@ -4,8 +4,6 @@ Faults include crashes, partitions, lost and reordered messages, early elections
 schedule is plain data, so it can be replayed, minimized, and displayed.
 """
 
-from __future__ import annotations
-
 import random
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple

@@ -1,7 +1,5 @@
 """Search for a fault schedule that violates a Raft invariant. Run: python -m tests.support.raft.fuzz [SCHEDULES]"""
 
-from __future__ import annotations
-
 import sys
 from collections.abc import Iterable
 

@@ -4,8 +4,6 @@ This is the Wing and Gong algorithm with Lowe's memoization, as in Porcupine, wh
 total order that is consistent with the results and with real-time order.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Sequence
 from dataclasses import dataclass, replace
 from typing import Any, NamedTuple

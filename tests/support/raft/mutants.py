@@ -1,7 +1,5 @@
 """Raft variants that each disable one rule, to show why the rule is needed."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from k8scourse.kube.etcd.raft import quorum

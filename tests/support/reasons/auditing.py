@@ -1,7 +1,5 @@
 """Compares what a cluster says about itself with its objects and with requests."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 from k8scourse import Cluster

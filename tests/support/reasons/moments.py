@@ -1,7 +1,5 @@
 """The objects of a cluster at the moment of each decision, read from the history alone."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Any
 

@@ -4,8 +4,6 @@ Nothing here may use a component's own logic, or a wrong reason would confirm it
 how a process ended, is compared with the status and the Events that the kubelet has reported separately.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from datetime import datetime
 

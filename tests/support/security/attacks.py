@@ -3,8 +3,6 @@
 Every flag that takes text is tried, so a new flag is covered without being listed here.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterator
 

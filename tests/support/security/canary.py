@@ -1,7 +1,5 @@
 """Files and a loopback server that record every access to them."""
 
-from __future__ import annotations
-
 import os
 import sys
 import threading

@@ -1,7 +1,5 @@
 """Shops that learners could have at the end of chapter 10. Each differs from the reference in its own way."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import replace
 from functools import cache

@@ -1,7 +1,5 @@
 """Clusters and manifests for the tests of the live picture."""
 
-from __future__ import annotations
-
 import doctest
 import json
 from functools import partial

@@ -1,7 +1,5 @@
 """Helpers that read what a picture plays."""
 
-from __future__ import annotations
-
 import html
 import re
 from itertools import combinations

@@ -1,7 +1,5 @@
 """Manifests that are shown in widgets, with and without a browser."""
 
-from __future__ import annotations
-
 ROLE = """apiVersion: rbac.authorization.k8s.io/v1
 kind: RoleBinding
 metadata: {name: support}

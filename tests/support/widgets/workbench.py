@@ -1,7 +1,5 @@
 """Operates a workbench through its messages, as the page does."""
 
-from __future__ import annotations
-
 from pathlib import Path
 from typing import Any
 

@@ -1,7 +1,5 @@
 """An exam on the example application: its faults, its handouts, and what counts as a fix."""
 
-from __future__ import annotations
-
 import json
 import shutil
 from dataclasses import replace

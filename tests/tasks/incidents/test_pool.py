@@ -1,7 +1,5 @@
 """Every fault of the pool is a fair problem, on the reference shop and on other designs."""
 
-from __future__ import annotations
-
 import json
 from collections import Counter, defaultdict
 from dataclasses import replace

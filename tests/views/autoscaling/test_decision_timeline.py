@@ -1,7 +1,5 @@
 """The timeline of KEDA and HPA decisions."""
 
-from __future__ import annotations
-
 import json
 
 from k8scourse import Cluster

@@ -1,7 +1,5 @@
 """A day of load under several manifests."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.analysis.autoscaling.forecast import (

@@ -1,7 +1,5 @@
 """Raft commands, and the explanations of members' decisions."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.kube.etcd.raft.steps import STEPS, StepError

@@ -3,8 +3,6 @@
 kubernetes: pkg/controller/garbagecollector
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

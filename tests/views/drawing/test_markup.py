@@ -1,7 +1,5 @@
 """HTML that is escaped by construction."""
 
-from __future__ import annotations
-
 from hypothesis import given
 from hypothesis import strategies as st
 

@@ -1,7 +1,5 @@
 """Questions about images: layers, origins, processes and what is inside."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.api import Cluster

@@ -1,7 +1,5 @@
 """The chapters' pictures play what a command did, and keep the cause to themselves in a diagnosis."""
 
-from __future__ import annotations
-
 import re
 
 import pytest

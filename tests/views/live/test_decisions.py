@@ -1,7 +1,5 @@
 """A story gives the reasons that the components recorded, also when they decided to change nothing."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import Cluster, MemoryWorkspace, widgets

@@ -1,7 +1,5 @@
 """No picture names the cause in a task that is about finding it."""
 
-from __future__ import annotations
-
 import html
 import re
 from collections.abc import Iterator

@@ -1,7 +1,5 @@
 """The picture of an autoscaler shows what it reads, unless the learner is to find that out."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import Cluster

@@ -1,7 +1,5 @@
 """What the picture says about the visitors agrees with what they get."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Explanations and tables about storage."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import views

@@ -3,8 +3,6 @@
 docs/fidelity.md is generated from these tables.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 NOT_SIMULATED: Mapping[str, str] = {

@@ -3,8 +3,6 @@
 Source: kubernetes: cmd/kube-controller-manager/names/controller_names.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 NOT_SIMULATED: Mapping[str, str] = {

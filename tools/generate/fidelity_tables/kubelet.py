@@ -1,7 +1,5 @@
 """The simulated kubelet's omissions and differences, from which the fidelity page is generated."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 NOT_SIMULATED: Mapping[str, str] = {

@@ -1,7 +1,5 @@
 """Differences between simulated and real cluster networking, used to generate the fidelity page."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 NOT_SIMULATED: Mapping[str, str] = {

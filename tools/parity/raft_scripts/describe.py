@@ -1,7 +1,5 @@
 """Formats Ready structs, messages, and entries as etcd's library does (etcd-io/raft: util.go)."""
 
-from __future__ import annotations
-
 import json
 from collections.abc import Collection, Iterable, Mapping
 

@@ -4,8 +4,6 @@ Messages are queued in send order until they are delivered. A command's output c
 Ready contents.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Callable, Sequence
 from typing import Any

@@ -1,7 +1,5 @@
 """Run a script and compare its actual output with the expected output."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from tools.parity.raft_scripts.interaction import InteractionPlayer

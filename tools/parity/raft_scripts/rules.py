@@ -3,8 +3,6 @@
 etcd-io/raft: quorum/testdata, confchange/testdata.
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.etcd.raft import quorum
 from k8scourse.kube.etcd.raft.confchange import Changer, ConfChangeError, Config, Membership
 from k8scourse.kube.etcd.raft.describe import parse_changes

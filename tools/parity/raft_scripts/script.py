@@ -7,8 +7,6 @@
 A blank line ends the output; output with blank lines stands between two pairs of `----`. Lines with `#` are comments.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Iterator
 from typing import NamedTuple

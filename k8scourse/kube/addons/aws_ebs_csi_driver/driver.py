@@ -3,8 +3,6 @@
 Source: kubernetes-sigs/aws-ebs-csi-driver, charts and pkg/driver/node.go (NodeGetInfo)
 """
 
-from __future__ import annotations
-
 from hashlib import sha256
 
 from k8scourse.kube.addons.aws_ebs_csi_driver.validation import gibibytes, validate_create_volume

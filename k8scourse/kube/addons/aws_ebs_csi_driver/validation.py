@@ -4,8 +4,6 @@ Sources: kubernetes-sigs/aws-ebs-csi-driver pkg/driver/controller.go (CreateVolu
 pkg/cloud/cloud.go (CreateDisk); the reference of EC2's CreateVolume for sizes
 """
 
-from __future__ import annotations
-
 import re
 
 from k8scourse.kube.addons.aws_ebs_csi_driver.parameters import EBS_TYPES, is_ebs_key

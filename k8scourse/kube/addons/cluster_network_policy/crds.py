@@ -1,7 +1,5 @@
 """The ClusterNetworkPolicy API (v1alpha2, standard channel)."""
 
-from __future__ import annotations
-
 from functools import cache
 
 from k8scourse.kube.addons.crd import (

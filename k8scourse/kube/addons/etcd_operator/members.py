@@ -1,7 +1,5 @@
 """The members of an EtcdCluster, with their pods and disks."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from dataclasses import replace
 from typing import NamedTuple

@@ -4,8 +4,6 @@ It makes one membership change every ten seconds. A failed member is removed fir
 grow. Its replacement joins as a non-voting learner and is promoted after catching up.
 """
 
-from __future__ import annotations
-
 from typing import Any, Self
 
 from k8scourse.kube.addons.etcd_operator.members import MemberGroup, RunningPod

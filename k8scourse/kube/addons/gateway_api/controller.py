@@ -3,8 +3,6 @@
 Source: kubernetes-sigs/gateway-api v1.6, the condition types and reasons in apis/v1
 """
 
-from __future__ import annotations
-
 import ipaddress
 from collections.abc import Mapping, Sequence
 

@@ -1,7 +1,5 @@
 """The GatewayClass, Gateway, HTTPRoute and ReferenceGrant APIs (v1, standard channel)."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from functools import cache
 from typing import Any

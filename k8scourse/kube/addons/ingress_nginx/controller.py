@@ -5,8 +5,6 @@ Request routing is implemented in kube/networking/ingress_nginx.py.
 Sources: kubernetes/ingress-nginx v1.15: internal/ingress/status/status.go, internal/ingress/controller/store/store.go
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import Self
 

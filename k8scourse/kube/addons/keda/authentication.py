@@ -3,8 +3,6 @@
 Source: kedacore/keda pkg/scaling/resolver/scale_resolvers.go
 """
 
-from __future__ import annotations
-
 import base64
 import binascii
 import re

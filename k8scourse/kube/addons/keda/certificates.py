@@ -3,8 +3,6 @@
 Source: kedacore/keda pkg/certificates/certificate_manager.go
 """
 
-from __future__ import annotations
-
 from base64 import b64encode
 
 from k8scourse.kube.addons.keda.scaling_controller import USER, running_pod

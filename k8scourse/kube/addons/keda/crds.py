@@ -1,7 +1,5 @@
 """The keda.sh/v1alpha1 API: ScaledObject, ScaledJob, TriggerAuthentication and ClusterTriggerAuthentication."""
 
-from __future__ import annotations
-
 from functools import cache
 
 from k8scourse.kube.addons.crd import (

@@ -6,8 +6,6 @@ replaced by a value that results in the fallback replica count.
 Source: kedacore/keda pkg/fallback/fallback.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import NamedTuple
 

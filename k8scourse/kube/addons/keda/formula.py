@@ -4,8 +4,6 @@ Arithmetic, comparisons, `? :`, `??`, `let`, and functions over lists with predi
 Source: github.com/expr-lang/expr docs/language-definition.md; kedacore/keda apis/keda/v1alpha1/scaledobject_webhook.go
 """
 
-from __future__ import annotations
-
 import math
 import statistics
 from collections.abc import Callable, Mapping

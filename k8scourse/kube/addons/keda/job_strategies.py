@@ -3,8 +3,6 @@
 Sources: kedacore/keda pkg/scaling/scaledjob/metrics.go, pkg/scaling/executor/scale_jobs.go
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Sequence
 from typing import NamedTuple

@@ -5,8 +5,6 @@ There is no HPA and no cooldown period. Running Jobs are deleted only when the S
 Sources: kedacore/keda controllers/keda/scaledjob_controller.go, pkg/scaling/executor/scale_jobs.go
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from k8scourse.kube.addons.keda import scaled_object as rules

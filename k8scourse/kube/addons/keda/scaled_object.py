@@ -3,8 +3,6 @@
 Sources: kedacore/keda apis/keda/v1alpha1/{scaledobject_types,condition_types}.go, controllers/keda/hpa.go
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Sequence
 

@@ -7,8 +7,6 @@ Sources: kedacore/keda controllers/keda/{scaledobject_controller,scaledobject_fi
 pkg/scaling/{scale_handler.go,executor/scale_scaledobjects.go}, pkg/metricsservice/server.go
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Sequence
 from typing import Any, NamedTuple

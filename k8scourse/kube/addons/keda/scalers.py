@@ -4,8 +4,6 @@ Sources: kedacore/keda pkg/scalers/scalersconfig/typed_config.go, pkg/scalers/{s
 kubernetes_workload_scaler,rabbitmq_scaler,redis_scaler}.go
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from dataclasses import dataclass

@@ -3,8 +3,6 @@
 Sources: kedacore/keda pkg/scaling/scale_handler.go, pkg/scaling/scalers_builder.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from contextlib import contextmanager
 from typing import Any, ClassVar, NamedTuple

@@ -3,8 +3,6 @@
 Source: kedacore/keda controllers/keda/{,cluster}triggerauthentication_controller.go, util/finalizer.go
 """
 
-from __future__ import annotations
-
 from typing import ClassVar
 
 from k8scourse.kube.addons.keda.scaling_controller import FINALIZER, ScalingController

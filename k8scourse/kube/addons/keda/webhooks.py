@@ -5,8 +5,6 @@ failurePolicy is Ignore, so if the webhook pod is down, objects are admitted and
 Sources: kedacore/keda apis/keda/v1alpha1/{scaledobject,scaledjob,triggerauthentication}_webhook.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import Self
 from urllib.parse import urlsplit

@@ -1,7 +1,5 @@
 """The system directories of a control plane node, and the etcd files in them."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from posixpath import dirname

@@ -3,8 +3,6 @@
 Sources: cmd/kubeadm/app/phases/etcd/local.go, pkg/kubelet/config/file.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from contextlib import suppress
 from functools import cache, partial

@@ -6,8 +6,6 @@ saves its state in its directory when it stops, so an earlier cluster can be sta
 Sources: etcd-io/etcd: server/etcdserver/bootstrap.go; cmd/kubeadm/app/phases/etcd/local.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from dataclasses import dataclass, replace
 

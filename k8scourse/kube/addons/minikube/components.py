@@ -3,8 +3,6 @@
 Sources: kubernetes/minikube pkg/storage/storage_provisioner.go; pkg/kubelet/pod/mirror_client.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from k8scourse.kube.apiserver.discovery import VERSION

@@ -3,8 +3,6 @@
 Sources: vmware-tanzu/velero: pkg/backup/{backup,item_collector}.go, pkg/restore/restore.go, pkg/controller
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from datetime import UTC, datetime
 from typing import Any, Self

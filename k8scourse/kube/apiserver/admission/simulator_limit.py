@@ -1,7 +1,5 @@
 """Declines a workload with more Pods than the simulator can run. A real API server has no such check."""
 
-from __future__ import annotations
-
 from http import HTTPStatus
 
 from k8scourse.kube.apiserver.admission.attributes import Attributes

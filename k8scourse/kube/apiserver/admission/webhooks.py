@@ -3,8 +3,6 @@
 Source: staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/{rules/rules.go,validating/dispatcher.go}
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 from typing import NamedTuple
 

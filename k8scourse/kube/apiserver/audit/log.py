@@ -4,8 +4,6 @@ A request is logged when it is received and when its response is complete. Long-
 also logged when the response starts. Source IP addresses are not simulated.
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping, Sequence
 from typing import Any, overload

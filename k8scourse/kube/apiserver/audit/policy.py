@@ -3,8 +3,6 @@
 Sources: staging/src/k8s.io/apiserver/pkg/audit/policy/{checker,reader}.go, pkg/apis/audit/validation/validation.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple
 

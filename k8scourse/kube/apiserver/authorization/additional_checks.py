@@ -4,8 +4,6 @@ Sources: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/update.go withAutho
 pkg/registry/core/pod/rest/authorize.go
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from k8scourse.kube.apiserver.authorization.authorizer import forbidden

@@ -4,8 +4,6 @@ Sources: staging/src/k8s.io/apiserver/pkg/endpoints/filters/authorization.go, au
 authorization/authorizerfactory/builtin.go, endpoints/handlers/responsewriters/errors.go
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple, Protocol
 
 from k8scourse.kube.apiserver.request import RequestInfo

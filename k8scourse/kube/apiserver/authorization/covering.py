@@ -4,8 +4,6 @@ Sources: staging/src/k8s.io/component-helpers/auth/rbac/validation/policy_compar
 pkg/registry/rbac/validation/policy_compact.go, pkg/apis/rbac/v1/evaluation_helpers.go CompactString
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Sequence
 from itertools import product
 from typing import NamedTuple

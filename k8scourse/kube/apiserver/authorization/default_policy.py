@@ -4,8 +4,6 @@ The API server makes them when it starts, and the aggregated ones get their rule
 Source: plugin/pkg/auth/authorizer/rbac/bootstrappolicy/{policy,controller_policy,namespace_policy}.go
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterator
 from functools import cache

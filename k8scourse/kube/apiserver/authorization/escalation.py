@@ -4,8 +4,6 @@ Sources: pkg/registry/rbac/{role,clusterrole,rolebinding,clusterrolebinding}/pol
 pkg/registry/rbac/{escalation_check,helpers}.go, pkg/registry/rbac/validation/rule.go ConfirmNoEscalation
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
 

@@ -4,8 +4,6 @@ Source: staging/src/k8s.io/apiserver/pkg/endpoints/filters/impersonation/constra
 processImpersonationHeaders
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from urllib.parse import unquote

@@ -3,8 +3,6 @@
 Source: staging/src/k8s.io/apiserver/pkg/endpoints/filters/impersonation/mode.go authorizeGroups, validateExtra
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from k8scourse.kube.apiserver.authorization.authorizer import MASTERS

@@ -3,8 +3,6 @@
 Sources: pkg/kubeapiserver/authorizer/reload.go newForConfig, authorization/authorizerfactory/builtin.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from k8scourse.kube.apiserver.authorization.authorizer import (

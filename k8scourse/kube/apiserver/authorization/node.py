@@ -5,8 +5,6 @@ Static rules apply to all kubelets. A kubelet may read pods, and the objects tha
 Sources: plugin/pkg/auth/authorizer/node/node_authorizer.go, rbac/bootstrappolicy/policy.go NodeRules
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 
 from k8scourse.kube.apiserver.authorization.authorizer import NO_OPINION, AuthorizationDecision

@@ -9,8 +9,6 @@ of changes directly and rarely send such requests.
 Sources: plugin/pkg/auth/authorizer/node/graph.go, pkg/api/v1/persistentvolume/util.go VisitPVSecretNames
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Mapping
 
 from k8scourse.kube.apiserver.storage import Storage

@@ -3,8 +3,6 @@
 Source: pkg/registry/rbac/validation/rule.go DefaultRuleResolver
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator
 from typing import NamedTuple
 

@@ -5,8 +5,6 @@ RBAC is purely additive: it allows a request or has no opinion, but never denies
 Source: plugin/pkg/auth/authorizer/rbac/rbac.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any, NamedTuple
 

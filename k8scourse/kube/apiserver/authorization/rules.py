@@ -4,8 +4,6 @@ One rule is the cross product of its lists: verb and API group and resource and 
 Sources: plugin/pkg/auth/authorizer/rbac/rbac.go RuleAllows, pkg/apis/rbac/v1/evaluation_helpers.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any
 

@@ -7,8 +7,6 @@ Sources: staging/src/k8s.io/apiextensions-apiserver/pkg/controller/{status/namin
 establishing_controller,finalizer/crd_finalizer}.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from k8scourse.kube.apiserver.custom_resources.versions import DEFINITIONS, resources_of

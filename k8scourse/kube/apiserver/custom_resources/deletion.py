@@ -3,8 +3,6 @@
 Source: staging/src/k8s.io/apiextensions-apiserver/pkg/registry/customresourcedefinition/etcd.go
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.apiserver import rest, writing
 from k8scourse.kube.apiserver.custom_resources.controller import with_condition
 from k8scourse.kube.apiserver.custom_resources.versions import DEFINITIONS

@@ -3,8 +3,6 @@
 Source: staging/src/k8s.io/apimachinery/pkg/util/managedfields/internal/managedfields.go
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from k8scourse.kube.apiserver.managed_fields.field_sets import from_fields_v1

@@ -6,8 +6,6 @@ value) and `i:0` (a list item by index). Apply and update use these sets to trac
 Source: sigs.k8s.io/structured-merge-diff/v6 fieldpath/{element,path,set,serialize,serialize-pe}.go
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Iterable, Iterator, Mapping
 from functools import lru_cache

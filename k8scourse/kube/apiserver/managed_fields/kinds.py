@@ -3,8 +3,6 @@
 Source: GetResetFields in pkg/registry/*/*/strategy.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import cache
 from typing import Any

@@ -5,8 +5,6 @@ buildmanagerinfo,capmanagers,managedfieldsupdater,skipnonapplied,conflict}.go, s
 merge/{update,conflict}.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 

@@ -9,8 +9,6 @@ automatically. A chain longer than MAX_CHAIN is resolved and released, which bou
 apply always resolves the chain.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from functools import lru_cache
 from typing import Any

@@ -4,8 +4,6 @@ An object's creator owns the fields that are present before admission. Copying e
 expensive. Field names and list item keys are sufficient, and pods from the same template share them.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from functools import lru_cache
 from typing import Any

@@ -3,8 +3,6 @@
 Source: sigs.k8s.io/structured-merge-diff/v6 typed/{tofieldset,compare,merge,remove,helpers,validate}.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Any, NamedTuple
 

@@ -6,8 +6,6 @@ The legacy pod `bindings` resource is handled the same way. No default admission
 Source: staging/src/k8s.io/apiserver/pkg/endpoints/handlers/create.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 
 from k8scourse.kube.apiserver.binding import bind_by_name

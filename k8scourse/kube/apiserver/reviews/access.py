@@ -3,8 +3,6 @@
 Source: pkg/registry/authorization/{subjectaccessreview,selfsubjectaccessreview,localsubjectaccessreview}/rest.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from k8scourse.kube.apiserver import field_management, rest, writing

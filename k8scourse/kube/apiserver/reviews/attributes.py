@@ -3,8 +3,6 @@
 Source: pkg/registry/authorization/util/helpers.go
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 from typing import NamedTuple
 

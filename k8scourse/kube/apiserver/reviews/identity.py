@@ -3,8 +3,6 @@
 Source: pkg/registry/authentication/selfsubjectreview/rest.go
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.apiserver import writing
 from k8scourse.kube.apiserver.request_context import RequestContext
 from k8scourse.kube.apiserver.users import UserInfo

@@ -4,8 +4,6 @@ Sources: pkg/registry/authorization/selfsubjectrulesreview/rest.go, authorizatio
 plugin/pkg/auth/authorizer/{rbac/rbac,node/node_authorizer}.go RulesFor
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from k8scourse.kube.apiserver import writing

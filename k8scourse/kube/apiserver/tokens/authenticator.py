@@ -7,8 +7,6 @@ Sources: pkg/serviceaccount/{jwt,claims}.go, staging/src/k8s.io/apiserver/pkg/au
 request/bearertoken/bearertoken.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 

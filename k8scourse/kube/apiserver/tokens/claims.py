@@ -6,8 +6,6 @@ tokens are stored in Secrets and never expire.
 Sources: pkg/serviceaccount/{claims,legacy}.go, pkg/kubeapiserver/options/authentication.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple
 

@@ -8,8 +8,6 @@ random one and invalidates earlier tokens.
 Sources: pkg/serviceaccount/jwt.go, RFC 7515
 """
 
-from __future__ import annotations
-
 import hmac
 import json
 from base64 import urlsafe_b64decode, urlsafe_b64encode

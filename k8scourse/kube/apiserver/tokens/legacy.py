@@ -6,8 +6,6 @@ automatically.
 Source: pkg/serviceaccount/legacy.go
 """
 
-from __future__ import annotations
-
 from base64 import b64decode
 from collections.abc import Mapping
 from typing import Any

@@ -3,8 +3,6 @@
 Sources: pkg/registry/core/serviceaccount/storage/token.go, pkg/apis/authentication/validation/validation.go
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from k8scourse.kube.apiserver import writing

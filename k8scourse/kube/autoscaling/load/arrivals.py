@@ -1,7 +1,5 @@
 """Daily load profiles: the request rate by time of day."""
 
-from __future__ import annotations
-
 import math
 import re
 from bisect import bisect_right

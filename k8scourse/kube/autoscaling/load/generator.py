@@ -4,8 +4,6 @@ None of this state is exposed as API objects. Only ready pods accept requests, a
 in-flight requests within their grace period.
 """
 
-from __future__ import annotations
-
 import math
 from dataclasses import dataclass, field
 from typing import NamedTuple, Self

@@ -5,8 +5,6 @@ previous second. While the arrival rate and worker count are constant, the state
 exception is when existing workers hold prefetched requests while new workers are idle.
 """
 
-from __future__ import annotations
-
 import math
 from dataclasses import dataclass, replace
 from typing import Self

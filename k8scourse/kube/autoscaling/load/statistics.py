@@ -1,7 +1,5 @@
 """Tracks a workload's cost and service quality."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass, replace
 
 from k8scourse.kube.autoscaling.load.queue_model import QueueModel

@@ -5,8 +5,6 @@ Only the scalers that the course uses have these rules here, and kubectl prints 
 Sources: kedacore/keda pkg/scalers/{cron,kubernetes_workload,rabbitmq,redis}_scaler.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterator, Mapping
 from itertools import islice
 from urllib.parse import urlsplit

@@ -5,8 +5,6 @@ All other parameters are in data/scalers.json, which tools/generate/keda.py gene
 Source: kedacore/keda pkg/scalers/*_scaler.go (GetMetricSpecForScaling, GetMetricsAndActivity)
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Mapping, Sequence

@@ -1,7 +1,5 @@
 """Access to trigger parameters for validation rules."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 Values = Mapping[str, str]

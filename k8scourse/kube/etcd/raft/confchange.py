@@ -4,8 +4,6 @@ Adding or removing one voter is safe because the old and new quorums always over
 configuration, in which both quorums must agree.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from k8scourse.errors import K8sCourseError

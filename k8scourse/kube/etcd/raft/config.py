@@ -1,7 +1,5 @@
 """The options of a node (etcd-io/raft: raft.go Config)."""
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from k8scourse.kube.etcd.raft.read_only import LEASE_BASED, SAFE

@@ -4,8 +4,6 @@ It reads no clock and performs no I/O. Its inputs are ticks and messages. Outgoi
 (can be sent immediately) or `after_append` (sent once the state is persisted). `roles` contains the message handlers.
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from k8scourse.kube.etcd.raft import log_messages, quorum, roles

@@ -1,7 +1,5 @@
 """Parses and formats configurations and their changes as etcd's library does (etcd-io/raft: util.go)."""
 
-from __future__ import annotations
-
 import json
 
 from k8scourse.kube.etcd.raft.types import (

@@ -4,8 +4,6 @@ The group advances only through explicit calls, such as a tick, a delivery, or a
 once, and in order on each link. `Member.values` holds each node's applied state.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Collection, Iterable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple, Self

@@ -4,8 +4,6 @@ The checks cover election safety, log matching, state machine safety, and monoto
 completeness.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any, Self
 

@@ -1,7 +1,5 @@
 """The leader's handlers for proposals, responses, reads, and transfers (etcd-io/raft: raft.go stepLeader)."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from k8scourse.kube.etcd.raft import log_messages, quorum

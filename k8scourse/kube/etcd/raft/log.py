@@ -1,7 +1,5 @@
 """A node's Raft log, with stable and unstable entries (etcd-io/raft: log.go, log_unstable.go)."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Sequence
 
 from k8scourse.errors import K8sCourseError

@@ -3,8 +3,6 @@
 Loggers receive the template and its values separately, so they can identify messages without parsing them.
 """
 
-from __future__ import annotations
-
 DEBUG, INFO, WARN, ERROR, FATAL = "DEBUG", "INFO", "WARN", "ERROR", "FATAL"
 
 NEW_RAFT = "newRaft %x [peers: [%s], term: %d, commit: %d, applied: %d, lastindex: %d, lastterm: %d]"

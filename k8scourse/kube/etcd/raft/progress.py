@@ -1,7 +1,5 @@
 """The leader's replication progress and flow control for each follower (etcd-io/raft: tracker)."""
 
-from __future__ import annotations
-
 from collections import deque
 
 from k8scourse.kube.etcd.raft.types import NO_LIMIT

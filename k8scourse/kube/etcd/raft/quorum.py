@@ -1,7 +1,5 @@
 """Quorum calculations for the commit index and election results (etcd-io/raft: quorum)."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable, Mapping
 
 MAX_INDEX = 2**64 - 1

@@ -7,8 +7,6 @@ while node.has_ready():
     node.advance()
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from k8scourse.errors import K8sCourseError

@@ -2,8 +2,6 @@
 
 # pyright: reportIncompatibleMethodOverride=false
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from k8scourse.kube.etcd.raft.types import Message

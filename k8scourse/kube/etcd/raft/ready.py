@@ -1,7 +1,5 @@
 """The work that a Raft node passes to its application (etcd-io/raft: node.go Ready)."""
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from k8scourse.kube.etcd.raft.types import Entry, HardState, Message, ReadState, Snapshot, SoftState

@@ -1,7 +1,5 @@
 """One-sentence explanations of Raft decisions, derived from the log message templates."""
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 
 from k8scourse.kube.etcd.raft import log_messages, quorum

@@ -1,7 +1,5 @@
 """Message handling for each Raft role (etcd-io/raft: raft.go Step, stepLeader, stepCandidate, stepFollower)."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from k8scourse.kube.etcd.raft import leader, log_messages, quorum

@@ -1,7 +1,5 @@
 """Wire and payload sizes of log entries, used for message size limits (etcd-io/raft: util.go)."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from k8scourse.kube.etcd.raft.types import AUTO, NO_LIMIT, NORMAL, ConfChange, Entry

@@ -3,8 +3,6 @@
 A sequence of steps can be replayed, shared or submitted as the answer to an exercise.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from difflib import get_close_matches
 from typing import NamedTuple

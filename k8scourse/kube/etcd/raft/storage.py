@@ -1,7 +1,5 @@
 """A node's persistent state: log, hard state and snapshot (etcd-io/raft: storage.go)."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from k8scourse.errors import K8sCourseError

@@ -3,8 +3,6 @@
 # pyright: reportIncompatibleMethodOverride=false
 # (The Raft field `index` shadows tuple.index, which is never used.)
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from k8scourse.errors import K8sCourseError

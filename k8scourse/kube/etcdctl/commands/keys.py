@@ -1,7 +1,5 @@
 """Reading, writing and watching keys (etcdctl/ctlv3/command: get, put, del, txn, watch, compaction)."""
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Iterator, Mapping, Sequence

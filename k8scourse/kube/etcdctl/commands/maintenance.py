@@ -1,7 +1,5 @@
 """Maintenance commands (etcdctl/ctlv3/command: alarm, defrag, snapshot, version)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from k8scourse.kube.etcd.errors import EtcdError

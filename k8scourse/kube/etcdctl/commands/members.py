@@ -1,7 +1,5 @@
 """Membership and endpoint commands (etcdctl/ctlv3/command: member, endpoint, move-leader, downgrade)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from k8scourse.kube.etcd import errors

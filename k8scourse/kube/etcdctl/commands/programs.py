@@ -1,7 +1,5 @@
 """Execution of the programs that `etcdctl watch` starts."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from k8scourse.kube.etcdctl.command_line import CommandError

@@ -3,8 +3,6 @@
 Source: man pages useradd(8), groupadd(8); BusyBox adduser.c
 """
 
-from __future__ import annotations
-
 import re
 from posixpath import basename
 

@@ -1,7 +1,5 @@
 """Base images that a build can start from or copy from."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Protocol

@@ -1,7 +1,5 @@
 """Builds an image by running each step or reusing its cached layer."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator
 from dataclasses import dataclass, field, replace

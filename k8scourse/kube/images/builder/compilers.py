@@ -3,8 +3,6 @@
 Sources: pkg.go.dev/cmd/cgo, pkg.go.dev/net (Name Resolution), gcc(1), doc.rust-lang.org/reference/linkage.html
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from posixpath import basename, dirname

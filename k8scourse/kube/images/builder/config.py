@@ -3,8 +3,6 @@
 Source: opencontainers/image-spec config.md; moby/docker-image-spec
 """
 
-from __future__ import annotations
-
 import json
 from collections.abc import Mapping
 from dataclasses import asdict, dataclass, field, replace

@@ -1,7 +1,5 @@
 """The build context, filtered by .dockerignore."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 

@@ -3,8 +3,6 @@
 Source: moby/buildkit frontend/dockerfile/dockerfile2llb (convert.go dispatch..., convert_copy.go, validations.go)
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping
 from dataclasses import replace

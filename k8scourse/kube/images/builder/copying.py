@@ -3,8 +3,6 @@
 Source: moby/buildkit solver/llbsolver/file/backend.go docopy; tonistiigi/fsutil copy/copy.go; cache/contenthash
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from hashlib import sha256

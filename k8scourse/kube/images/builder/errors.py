@@ -1,7 +1,5 @@
 """Build errors."""
 
-from __future__ import annotations
-
 from k8scourse.errors import K8sCourseError
 
 

@@ -1,7 +1,5 @@
 """The interface of the tools that only image builds simulate, such as package managers and useradd."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass, field
 from posixpath import dirname

@@ -3,8 +3,6 @@
 Source: moby/buildkit frontend/dockerfile/instructions/bflag.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 
 from k8scourse.kube.images.builder.errors import BuildError

@@ -1,7 +1,5 @@
 """A build context from a directory in a workspace."""
 
-from __future__ import annotations
-
 import posixpath
 
 from k8scourse.host.workspace import FileInfo, Workspace

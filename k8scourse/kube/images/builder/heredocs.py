@@ -3,8 +3,6 @@
 Source: moby/buildkit frontend/dockerfile/parser/parser.go ParseHeredoc, heredocsFromLine
 """
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 

@@ -3,8 +3,6 @@
 Source: moby/patternmatcher ignorefile/ignorefile.go; moby/buildkit frontend/dockerui/config.go
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.shell.paths import clean
 
 NAME = ".dockerignore"

@@ -1,7 +1,5 @@
 """A cluster's image builder, with its build context, layer cache and built images."""
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace

@@ -3,8 +3,6 @@
 Source: moby/buildkit frontend/dockerfile/instructions/parse.go
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from typing import Any

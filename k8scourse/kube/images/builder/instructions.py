@@ -1,7 +1,5 @@
 """Parsed Dockerfile instructions, before variable expansion."""
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple

@@ -4,8 +4,6 @@ Their content comes from data/, which records dates and sources. Only the files 
 are listed; `installed` is the total size.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from collections.abc import Mapping, Sequence

@@ -3,8 +3,6 @@
 Source: moby/buildkit solver/llbsolver/ops (file.go and exec.go, CacheMap)
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from hashlib import sha256
 from typing import NamedTuple

@@ -3,8 +3,6 @@
 Source: moby/patternmatcher patternmatcher.go; Go's path.Match
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Sequence
 from functools import lru_cache

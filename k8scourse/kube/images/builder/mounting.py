@@ -3,8 +3,6 @@
 Source: moby/buildkit frontend/dockerfile/dockerfile2llb/convert_runmount.go; executor/stubs.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 from typing import NamedTuple
 

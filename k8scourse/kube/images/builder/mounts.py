@@ -3,8 +3,6 @@
 Source: moby/buildkit frontend/dockerfile/instructions/commands_runmount.go
 """
 
-from __future__ import annotations
-
 import csv
 import re
 from collections.abc import Callable

@@ -3,8 +3,6 @@
 An unlisted package makes the layer's content unknown. Failures are reported only for well-known base images.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from functools import lru_cache

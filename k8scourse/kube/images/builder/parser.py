@@ -3,8 +3,6 @@
 Source: moby/buildkit frontend/dockerfile/parser (parser.go, directives.go, line_parsers.go)
 """
 
-from __future__ import annotations
-
 import json
 import re
 from contextlib import suppress

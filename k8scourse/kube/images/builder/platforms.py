@@ -3,8 +3,6 @@
 Source: containerd/platforms platforms.go Parse, database.go
 """
 
-from __future__ import annotations
-
 import re
 
 from k8scourse.kube.machinery.go_format import go_quote

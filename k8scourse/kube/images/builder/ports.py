@@ -3,8 +3,6 @@
 Source: moby/buildkit frontend/dockerfile/dockerfile2llb/convert_expose.go
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable
 from ipaddress import ip_address

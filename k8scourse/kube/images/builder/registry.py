@@ -1,7 +1,5 @@
 """Resolution of base images from earlier builds, the cluster configuration and the catalog."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

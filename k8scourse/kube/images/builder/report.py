@@ -1,7 +1,5 @@
 """Build output in the style of `docker build`: steps, sizes, warnings and error locations."""
 
-from __future__ import annotations
-
 from typing import TYPE_CHECKING
 
 from k8scourse.kube.images.builder.errors import BuildError

@@ -3,8 +3,6 @@
 Rule names and messages match BuildKit's output. The DL numbers identify the equivalent hadolint rules.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping
 from contextlib import suppress

@@ -5,8 +5,6 @@ Missing programs are detected, and simple file commands are executed. Package in
 layer as opaque.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping, Sequence
 from typing import Any, NamedTuple

@@ -1,7 +1,5 @@
 """Runs the command of a RUN instruction in the shell, and records what could not be simulated."""
 
-from __future__ import annotations
-
 import getopt
 from dataclasses import replace
 from functools import partial

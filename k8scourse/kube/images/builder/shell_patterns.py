@@ -3,8 +3,6 @@
 Source: moby/buildkit frontend/dockerfile/shell/lex.go convertShellPatternToRegex, trimPrefix, trimSuffix
 """
 
-from __future__ import annotations
-
 import re
 
 from k8scourse.kube.images.builder.errors import BuildError

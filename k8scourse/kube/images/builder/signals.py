@@ -3,8 +3,6 @@
 Source: moby/sys signal.ParseSignal
 """
 
-from __future__ import annotations
-
 import re
 
 from k8scourse.kube.images.builder.errors import BuildError

@@ -5,8 +5,6 @@ As in overlayfs, the layer contains complete copies of new or modified files, an
 Source: opencontainers/image-spec layer.md
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.shell.tree import (
     EMPTY,
     ROOT,

@@ -3,8 +3,6 @@
 Source: moby/buildkit frontend/dockerfile/dockerfile2llb/convert.go (buildDispatchStates, resolveReachableStages)
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 

@@ -1,7 +1,5 @@
 """Build steps: the instructions that create layers, with variables expanded."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import TYPE_CHECKING, NamedTuple

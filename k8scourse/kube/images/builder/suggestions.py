@@ -3,8 +3,6 @@
 Source: moby/buildkit util/suggest/error.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 
 from k8scourse.kube.machinery.text import edit_distance

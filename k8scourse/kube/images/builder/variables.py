@@ -3,8 +3,6 @@
 Source: moby/buildkit frontend/dockerfile/shell/lex.go
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, field, replace

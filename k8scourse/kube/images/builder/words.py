@@ -3,8 +3,6 @@
 Source: moby/buildkit frontend/dockerfile/parser/split_command.go and line_parsers.go
 """
 
-from __future__ import annotations
-
 import re
 from typing import NamedTuple
 

@@ -7,8 +7,6 @@ staging/src/k8s.io/apiserver/pkg/util/webhook/validation.go; pkg/registry/admiss
 {validating,mutating}webhookconfiguration/strategy.go.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -4,8 +4,6 @@ Source: staging/src/k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/valida
 (ValidateCustomResourceDefinitionOpenAPISchema, validateMapListKeysMapSet)
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping, Sequence
 from typing import Any
 

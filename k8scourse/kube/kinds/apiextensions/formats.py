@@ -3,8 +3,6 @@
 Source: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/validation/formats.go
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator, Mapping
 from typing import Any
 

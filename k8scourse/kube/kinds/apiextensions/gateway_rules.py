@@ -3,8 +3,6 @@
 The messages are those of kubernetes-sigs/gateway-api v1.6.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from typing import Any, NamedTuple
 

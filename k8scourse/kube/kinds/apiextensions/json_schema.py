@@ -4,8 +4,6 @@ Sources: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/validation/val
 field error), schema/listtype/validation.go, k8s.io/kube-openapi/pkg/validation/{errors,validate}
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Iterable, Iterator, Mapping
 from typing import Any

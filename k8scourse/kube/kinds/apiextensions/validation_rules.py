@@ -6,8 +6,6 @@ without effect, and writing its definition returns a warning.
 Source: staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel/validation.go
 """
 
-from __future__ import annotations
-
 import ipaddress
 from collections.abc import Callable, Iterator, Mapping
 from typing import Any

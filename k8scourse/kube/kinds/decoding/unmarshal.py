@@ -8,8 +8,6 @@ they do in stored objects.
 Source: sigs.k8s.io/json internal/golang/encoding/json/decode.go; encoding/json for omitempty.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable
 from functools import cache
 from typing import Any

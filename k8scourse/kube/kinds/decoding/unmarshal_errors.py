@@ -8,8 +8,6 @@ Source: sigs.k8s.io/json internal/golang/encoding/json/decode.go (addErrorContex
 (strict errors).
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from k8scourse.errors import K8sCourseError

@@ -5,8 +5,6 @@ MISSING after saving an error. Types with their own UnmarshalJSON abort the deco
 None (null) never gets here: it means the zero value everywhere.
 """
 
-from __future__ import annotations
-
 import base64
 import re
 from collections.abc import Callable

@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/apiresources.
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.kinds.registry import ResourceInfo
 from k8scourse.kube.kubectl.errors import KubectlError, NotSimulatedError
 from k8scourse.kube.kubectl.printers import tabwriter

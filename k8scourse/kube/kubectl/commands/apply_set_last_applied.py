@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/apply/apply_set_last_applied.go.
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.apiserver.request import MERGE_PATCH
 from k8scourse.kube.kubectl import last_applied
 from k8scourse.kube.kubectl.errors import KubectlError

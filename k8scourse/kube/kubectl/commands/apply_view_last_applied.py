@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/apply/apply_view_last_applied.go.
 """
 
-from __future__ import annotations
-
 import json
 
 from k8scourse.kube.kubectl import last_applied

@@ -3,8 +3,6 @@
 Source: staging/src/k8s.io/kubectl/pkg/cmd/attach/attach.go.
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.kubectl.attaching import attach
 from k8scourse.kube.kubectl.commands.exec import select_container, select_pod
 from k8scourse.kube.kubectl.errors import KubectlError

@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/auth/cani.go.
 """
 
-from __future__ import annotations
-
 from typing import Any, NamedTuple
 
 from k8scourse.kube.kinds.registry import ResourceInfo

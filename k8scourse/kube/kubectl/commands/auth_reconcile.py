@@ -5,8 +5,6 @@ Real kubectl crashes if the server rejects a binding; this implementation prints
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/auth/reconcile.go.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Iterable, Iterator, Sequence
 from typing import Any
 

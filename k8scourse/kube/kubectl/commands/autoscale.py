@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/autoscale/autoscale.go.
 """
 
-from __future__ import annotations
-
 import re
 
 from k8scourse.kube.apiserver.admission.simulator_limit import SIMULATOR_LIMIT

@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/clusterinfo/clusterinfo.go.
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.kubectl.errors import NotSimulatedError
 from k8scourse.kube.kubectl.kube_config import SERVER
 from k8scourse.kube.kubectl.session import Session

@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/create/create.go.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 
 from k8scourse.kube.kubectl import last_applied

@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/create/create_token.go.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from k8scourse.kube.kubectl.errors import KubectlError

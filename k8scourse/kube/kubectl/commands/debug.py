@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/debug/debug.go.
 """
 
-from __future__ import annotations
-
 from hashlib import sha256
 
 from k8scourse.kube.kubectl import changes

@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/delete/delete.go and cmd/wait/delete.go.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any
 

@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/describe/describe.go.
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.kubectl.describe import Subject, describe
 from k8scourse.kube.kubectl.errors import AggregateError, KubectlError, raise_all
 from k8scourse.kube.kubectl.recording import record_shown

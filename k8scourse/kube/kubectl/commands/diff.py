@@ -5,8 +5,6 @@ The output uses the directories LIVE and MERGED instead of kubectl's random temp
 Source: staging/src/k8s.io/kubectl/pkg/cmd/diff/diff.go.
 """
 
-from __future__ import annotations
-
 import difflib
 from typing import Any
 

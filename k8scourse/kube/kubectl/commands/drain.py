@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/drain/drain.go and pkg/drain/cordon.go.
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.apiserver.request import STRATEGIC_MERGE_PATCH
 from k8scourse.kube.kubectl.draining import Drainer, DrainOptions
 from k8scourse.kube.kubectl.errors import KubectlError, PreformattedError, message_of, raise_all

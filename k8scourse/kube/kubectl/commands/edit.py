@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/util/editor/editoptions.go.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from k8scourse.kube.kubectl import changes, last_applied, manifests

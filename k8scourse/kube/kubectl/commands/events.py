@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/events/events.go and event_printer.go.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

@@ -5,8 +5,6 @@ Outside a shell and without input, the command runs to completion in one request
 Source: staging/src/k8s.io/kubectl/pkg/cmd/exec/exec.go.
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.kubectl import pod_containers, streaming
 from k8scourse.kube.kubectl.errors import KubectlError, raise_all
 from k8scourse.kube.kubectl.resource_builder import Builder

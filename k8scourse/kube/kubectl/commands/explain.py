@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/explain/explain.go.
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.apiserver.openapi import ROOT
 from k8scourse.kube.kinds.registry import ResourceInfo, split_group_version
 from k8scourse.kube.kubectl.errors import KubectlError, NotSimulatedError

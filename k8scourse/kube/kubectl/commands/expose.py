@@ -4,8 +4,6 @@ Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/expose/expose.go, pkg/polymorphic
 portsforobject.go, multiprotocolsforobject.go).
 """
 
-from __future__ import annotations
-
 import re
 
 from k8scourse.kube.kubectl import last_applied

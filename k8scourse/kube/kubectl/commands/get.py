@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/get/get.go.
 """
 
-from __future__ import annotations
-
 from dataclasses import replace
 from typing import Any
 

@@ -1,7 +1,5 @@
 """kubectl kustomize."""
 
-from __future__ import annotations
-
 from k8scourse.kube.kubectl.errors import KubectlError, NotSimulatedError
 from k8scourse.kube.kubectl.manifests import kustomize
 from k8scourse.kube.kubectl.session import Session

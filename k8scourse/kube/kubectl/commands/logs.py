@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/logs/logs.go, pkg/polymorphichelpers/logsforobject.go.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 
 from k8scourse.kube.kubectl import pod_containers, streaming

@@ -4,8 +4,6 @@ Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/label/label.go, cmd/annotate/anno
 (GetResourcesAndPairs, ParsePairs).
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any
 

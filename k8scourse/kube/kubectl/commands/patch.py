@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/patch/patch.go.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from k8scourse.kube.apiserver.request import JSON_PATCH, MERGE_PATCH, STRATEGIC_MERGE_PATCH

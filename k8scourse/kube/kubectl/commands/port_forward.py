@@ -3,8 +3,6 @@
 Source: staging/src/k8s.io/kubectl/pkg/cmd/portforward/portforward.go.
 """
 
-from __future__ import annotations
-
 import re
 
 from k8scourse.kube.kubectl import pod_containers, streaming

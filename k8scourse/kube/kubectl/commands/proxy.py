@@ -3,8 +3,6 @@
 Source: staging/src/k8s.io/kubectl/pkg/cmd/proxy/proxy.go.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 
 from k8scourse.kube.apiserver.simulated_clients import http_reply

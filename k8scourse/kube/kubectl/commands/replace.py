@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/replace/replace.go.
 """
 
-from __future__ import annotations
-
 from contextlib import suppress
 
 from k8scourse.kube.kubectl import last_applied

@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/rollout/rollout_history.go, pkg/polymorphichelpers/history.go.
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.kubectl import history, rollouts
 from k8scourse.kube.kubectl.change_cause import ANNOTATION
 from k8scourse.kube.kubectl.describe.pod import template_text

@@ -4,8 +4,6 @@ Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/rollout/rollout_pause.go and roll
 pkg/polymorphichelpers/objectpauser.go and objectresumer.go.
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.kubectl import rollouts
 from k8scourse.kube.kubectl.errors import KubectlError
 from k8scourse.kube.kubectl.session import Session

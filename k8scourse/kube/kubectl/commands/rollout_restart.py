@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/rollout/rollout_restart.go, pkg/polymorphichelpers/objectrestarter.go.
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.kubectl import rollouts
 from k8scourse.kube.kubectl.errors import KubectlError
 from k8scourse.kube.kubectl.resource_builder import Info

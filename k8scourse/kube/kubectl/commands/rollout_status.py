@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/rollout/rollout_status.go.
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.kubectl import rollouts
 from k8scourse.kube.kubectl.commands import watching
 from k8scourse.kube.kubectl.errors import KubectlError

@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/rollout/rollout_undo.go, pkg/polymorphichelpers/rollback.go.
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.apiserver.request import JSON_PATCH, STRATEGIC_MERGE_PATCH
 from k8scourse.kube.kubectl import history, rollouts
 from k8scourse.kube.kubectl.describe.pod import template_text

@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/run/run.go and pkg/generate/versioned/run.go (BasicPod).
 """
 
-from __future__ import annotations
-
 import re
 
 from k8scourse.kube.kubectl import last_applied

@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/scale/scale.go and pkg/scale/scale.go.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from k8scourse.kube.apiserver.request import MERGE_PATCH

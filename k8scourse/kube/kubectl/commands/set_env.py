@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/set/set_env.go.
 """
 
-from __future__ import annotations
-
 import re
 from dataclasses import dataclass
 

@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/set/set_resources.go, pkg/generate/versioned/run.go.
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.kubectl import changes
 from k8scourse.kube.kubectl.change_cause import with_change_cause
 from k8scourse.kube.kubectl.errors import KubectlError, raise_all

@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/set/set_subject.go.
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.kubectl import changes
 from k8scourse.kube.kubectl.errors import KubectlError, raise_all
 from k8scourse.kube.kubectl.resource_builder import Info

@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/taint/taint.go and utils.go.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass
 from typing import Any
 

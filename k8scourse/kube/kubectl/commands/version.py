@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/version/version.go.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from k8scourse.kube.kubectl.errors import KubectlError

@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/wait (wait.go, condition.go, json.go, create.go, delete.go).
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from k8scourse.kube.kubectl.commands import watching

@@ -1,7 +1,5 @@
 """Waiting in virtual time: watches and polls."""
 
-from __future__ import annotations
-
 from typing import Any, Protocol
 
 from k8scourse.kube.apiserver.request import AS_TABLE, JSON

@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/describe/describe.go describerMap.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 
 from k8scourse.kube.kubectl.describe import (

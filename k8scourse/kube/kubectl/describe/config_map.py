@@ -1,7 +1,5 @@
 """`kubectl describe configmap`. Kubernetes: kubectl/pkg/describe/describe.go ConfigMapDescriber."""
 
-from __future__ import annotations
-
 from k8scourse.kube.kubectl.describe import common
 from k8scourse.kube.kubectl.describe.common import Subject
 from k8scourse.kube.kubectl.describe.writer import Page

@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/describe/describe.go describeContainers and DescribeProbe.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from k8scourse.kube.component_helpers.pod_requests import parse_resources

@@ -1,7 +1,5 @@
 """`kubectl describe daemonset`. Kubernetes: kubectl/pkg/describe/describe.go describeDaemonSet."""
 
-from __future__ import annotations
-
 from k8scourse.kube.kinds.cells import label_map
 from k8scourse.kube.kubectl.describe import common
 from k8scourse.kube.kubectl.describe.common import Subject

@@ -1,7 +1,5 @@
 """`kubectl describe deployment`. Kubernetes: kubectl/pkg/describe/describe.go describeDeployment."""
 
-from __future__ import annotations
-
 from k8scourse.kube.kubectl import history
 from k8scourse.kube.kubectl.describe import common
 from k8scourse.kube.kubectl.describe.common import NONE, Subject, date

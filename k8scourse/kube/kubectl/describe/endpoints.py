@@ -3,8 +3,6 @@
 Kubernetes: kubectl/pkg/describe/describe.go describeEndpoints, describeEndpointSliceV1, formatEndpointSlices.
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.kubectl.describe import common
 from k8scourse.kube.kubectl.describe.common import NONE, Subject
 from k8scourse.kube.kubectl.describe.writer import Page

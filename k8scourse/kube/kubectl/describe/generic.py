@@ -3,8 +3,6 @@
 Kubernetes: kubectl/pkg/describe/describe.go genericDescriber, printUnstructuredContent, smartLabelFor.
 """
 
-from __future__ import annotations
-
 import re
 from collections.abc import Mapping
 from typing import Any

@@ -1,7 +1,5 @@
 """`kubectl describe hpa`. Kubernetes: kubectl/pkg/describe/describe.go describeHorizontalPodAutoscalerV2."""
 
-from __future__ import annotations
-
 from k8scourse.kube.kubectl.describe import common
 from k8scourse.kube.kubectl.describe.common import Subject, date
 from k8scourse.kube.kubectl.describe.writer import Page

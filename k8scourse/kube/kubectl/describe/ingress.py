@@ -3,8 +3,6 @@
 Kubernetes: kubectl/pkg/describe/describe.go describeIngressV1, describeIngressClassV1.
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.kubectl.describe import common
 from k8scourse.kube.kubectl.describe.common import NONE, Subject
 from k8scourse.kube.kubectl.describe.endpoints import endpoints_of, endpoints_text

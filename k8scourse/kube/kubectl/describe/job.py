@@ -3,8 +3,6 @@
 Kubernetes: kubectl/pkg/describe/describe.go describeJob, describeCronJob, describeJobTemplate.
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.kubectl.describe import common
 from k8scourse.kube.kubectl.describe.common import NONE, Subject, date
 from k8scourse.kube.kubectl.describe.pod import template

@@ -4,8 +4,6 @@ Kubernetes: kubectl/pkg/describe/describe.go describeQuota, describeLimitRange, 
 DescribeLimitRanges.
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.kubectl.describe.common import Subject
 from k8scourse.kube.kubectl.describe.writer import Page
 from k8scourse.kube.machinery.objects import Object

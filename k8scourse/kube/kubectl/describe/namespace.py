@@ -1,7 +1,5 @@
 """`kubectl describe namespace`. Kubernetes: kubectl/pkg/describe/describe.go describeNamespace."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from k8scourse.kube.kubectl.describe import common, limits

@@ -1,7 +1,5 @@
 """`kubectl describe networkpolicy`. Kubernetes: kubectl/pkg/describe/describe.go describeNetworkPolicy."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from k8scourse.kube.kubectl.describe import common

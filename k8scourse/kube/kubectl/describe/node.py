@@ -1,7 +1,5 @@
 """`kubectl describe node`. Kubernetes: kubectl/pkg/describe/describe.go describeNode, describeNodeResource."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

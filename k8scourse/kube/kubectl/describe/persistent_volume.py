@@ -3,8 +3,6 @@
 Kubernetes: kubectl/pkg/describe/describe.go describePersistentVolume, describePersistentVolumeClaim.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from k8scourse.kube.component_helpers.storage_classes import class_of

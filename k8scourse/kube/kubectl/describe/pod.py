@@ -1,7 +1,5 @@
 """`kubectl describe pod`. Kubernetes: kubectl/pkg/describe/describe.go describePod, DescribePodTemplate."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any
 

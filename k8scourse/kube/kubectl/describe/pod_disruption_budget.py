@@ -1,7 +1,5 @@
 """`kubectl describe pdb`. Kubernetes: kubectl/pkg/describe/describe.go describePodDisruptionBudgetV1."""
 
-from __future__ import annotations
-
 from k8scourse.kube.kubectl.describe import common
 from k8scourse.kube.kubectl.describe.common import Subject
 from k8scourse.kube.kubectl.describe.writer import Page

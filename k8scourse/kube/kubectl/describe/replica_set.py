@@ -1,7 +1,5 @@
 """`kubectl describe replicaset`. Kubernetes: kubectl/pkg/describe/describe.go describeReplicaSet."""
 
-from __future__ import annotations
-
 from k8scourse.kube.kubectl.describe import common
 from k8scourse.kube.kubectl.describe.common import Subject
 from k8scourse.kube.kubectl.describe.pod import template

@@ -1,7 +1,5 @@
 """`kubectl describe rc`. Kubernetes: kubectl/pkg/describe/describe.go describeReplicationController."""
 
-from __future__ import annotations
-
 from k8scourse.kube.kinds.cells import label_map
 from k8scourse.kube.kubectl.describe import common
 from k8scourse.kube.kubectl.describe.common import Subject

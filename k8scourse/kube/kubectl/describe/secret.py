@@ -1,7 +1,5 @@
 """`kubectl describe secret`. Kubernetes: kubectl/pkg/describe/describe.go describeSecret."""
 
-from __future__ import annotations
-
 import base64
 
 from k8scourse.kube.kubectl.describe import common

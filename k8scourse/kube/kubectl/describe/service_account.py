@@ -1,7 +1,5 @@
 """`kubectl describe serviceaccount`. Kubernetes: kubectl/pkg/describe/describe.go describeServiceAccount."""
 
-from __future__ import annotations
-
 from k8scourse.kube.kubectl.describe import common
 from k8scourse.kube.kubectl.describe.common import NONE, Subject
 from k8scourse.kube.kubectl.describe.writer import Page

@@ -1,7 +1,5 @@
 """`kubectl describe statefulset`. Kubernetes: kubectl/pkg/describe/describe.go describeStatefulSet."""
 
-from __future__ import annotations
-
 from k8scourse.kube.kubectl.describe import common
 from k8scourse.kube.kubectl.describe.common import NONE, Subject, date
 from k8scourse.kube.kubectl.describe.pod import template

@@ -3,8 +3,6 @@
 Kubernetes: kubectl/pkg/describe/describe.go describeStorageClass, describeVolumeAttributesClass, describeCSINode.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from typing import Any
 

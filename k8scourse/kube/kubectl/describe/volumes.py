@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/describe/describe.go describeVolumes.
 """
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from k8scourse.kube.kubectl.describe.common import NONE

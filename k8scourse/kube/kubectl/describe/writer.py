@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/describe/describe.go PrefixWriter, tabbedString.
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.kubectl.printers import tabwriter
 from k8scourse.kube.kubectl.printers.tables import escape
 

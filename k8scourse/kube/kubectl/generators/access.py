@@ -4,8 +4,6 @@ Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/create/create_role.go, create_clu
 create_clusterrolebinding.go.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from k8scourse.kube.kubectl.errors import FlagError, KubectlError

@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/create/create_deployment.go and its neighbours.
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.kubectl.errors import KubectlError
 from k8scourse.kube.kubectl.label_selectors import parse_label_selector
 from k8scourse.kube.kubectl.quantities import resource_list

@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/create/create_job.go, create_cronjob.go.
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.kubectl.errors import KubectlError, raise_all
 from k8scourse.kube.kubectl.pod_templates import go_type
 from k8scourse.kube.kubectl.session import Session

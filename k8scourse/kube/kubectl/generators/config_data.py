@@ -4,8 +4,6 @@ Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/create/create_configmap.go, creat
 create_secret_tls.go.
 """
 
-from __future__ import annotations
-
 import base64
 
 from k8scourse.kube.kubectl.errors import KubectlError

@@ -4,8 +4,6 @@ Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/create/create_configmap.go, creat
 pkg/cmd/util/env_file.go.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 
 from k8scourse.kube.kubectl.errors import KubectlError

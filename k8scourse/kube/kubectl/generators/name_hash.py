@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/util/hash/hash.go.
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 from k8scourse.kube.machinery.content_hash import content_hash

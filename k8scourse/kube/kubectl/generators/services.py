@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/create/create_service.go, create_ingress.go.
 """
 
-from __future__ import annotations
-
 import re
 
 from k8scourse.kube.kubectl.errors import KubectlError

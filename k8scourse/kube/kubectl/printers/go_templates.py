@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/cli-runtime/pkg/printers/template.go.
 """
 
-from __future__ import annotations
-
 import base64
 from typing import Any
 

@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/cli-runtime/pkg/printers and pkg/genericclioptions/print_flags.go.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable
 from dataclasses import dataclass
 from typing import Protocol

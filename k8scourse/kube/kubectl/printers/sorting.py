@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/kubectl/pkg/cmd/get/sorter.go.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from functools import cmp_to_key
 from typing import Any

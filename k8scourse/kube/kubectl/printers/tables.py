@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/cli-runtime/pkg/printers/tableprinter.go.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from typing import Any, NamedTuple

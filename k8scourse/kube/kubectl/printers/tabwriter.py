@@ -3,8 +3,6 @@
 Source: text/tabwriter of Go, and github.com/liggitt/tabwriter (kubectl's copy, which remembers widths between flushes).
 """
 
-from __future__ import annotations
-
 
 def align(text: str, *, minimum: int, padding: int, remembered: list[int] | None = None) -> str:
     """*text* with its tab-terminated cells aligned.

@@ -3,8 +3,6 @@
 Kubernetes: staging/src/k8s.io/cli-runtime/pkg/printers and kubectl/pkg/cmd/get/customcolumn.go.
 """
 
-from __future__ import annotations
-
 from dataclasses import dataclass, field
 
 from k8scourse.kube.kubectl.errors import KubectlError

@@ -1,7 +1,5 @@
 """Helpers that the object printers and the template printers share."""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

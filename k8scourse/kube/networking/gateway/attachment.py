@@ -1,7 +1,5 @@
 """The rules by which listeners become valid, routes attach to them, and references resolve."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

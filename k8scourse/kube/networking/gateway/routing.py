@@ -1,7 +1,5 @@
 """The handling of one request by a Gateway: its listener, route, rule, filters and backend."""
 
-from __future__ import annotations
-
 import math
 from collections.abc import Iterator, Sequence
 from typing import NamedTuple

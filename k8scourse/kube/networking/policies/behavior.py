@@ -4,8 +4,6 @@ Source: the concept page "Network Policies" of the Kubernetes documentation; kub
 staging/src/k8s.io/api/networking/v1/types.go NetworkPolicyPeer.IPBlock.
 """
 
-from __future__ import annotations
-
 from collections.abc import Callable, Mapping
 from dataclasses import dataclass, fields
 from typing import Any

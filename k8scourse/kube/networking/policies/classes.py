@@ -4,8 +4,6 @@ Policies match on a few labels, so 10,000 pods typically form a few hundred clas
 bitwise operations. The approach follows Kano (Li et al., 2020), which uses one bit per container.
 """
 
-from __future__ import annotations
-
 from bisect import bisect_right
 from collections.abc import Hashable, Iterable, Sequence
 from functools import lru_cache

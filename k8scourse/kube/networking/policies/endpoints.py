@@ -1,7 +1,5 @@
 """The endpoints of a connection: pods, nodes, and external addresses."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass, field
 from functools import lru_cache

@@ -1,7 +1,5 @@
 """Compiles the NetworkPolicy rules for one port to pairs of class sets."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from typing import NamedTuple
 

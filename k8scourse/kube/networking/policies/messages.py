@@ -1,7 +1,5 @@
 """Describes the egress or ingress decision for a connection."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from k8scourse.kube.machinery.fieldpath import format_path

@@ -1,7 +1,5 @@
 """Finds the parts of a rule that do not match a connection, with their field paths."""
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 from dataclasses import dataclass
 

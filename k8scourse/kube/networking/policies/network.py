@@ -1,7 +1,5 @@
 """A snapshot of a cluster's endpoints and policies that supports connectivity queries."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass, field
 from functools import cached_property

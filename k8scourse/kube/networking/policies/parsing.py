@@ -1,7 +1,5 @@
 """Parses stored, defaulted policy objects."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Iterator, Mapping
 
 from k8scourse.kube.machinery.fieldpath import Path

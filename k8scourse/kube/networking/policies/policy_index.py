@@ -1,7 +1,5 @@
 """Indexes a cluster's policies by namespace and tier."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass, field
 from itertools import chain

@@ -1,7 +1,5 @@
 """Partitions the port range at rule boundaries so that one query covers each interval."""
 
-from __future__ import annotations
-
 from collections.abc import Iterable
 from itertools import pairwise
 

@@ -4,8 +4,6 @@ NetworkPolicies and ClusterNetworkPolicies have one form here. Sources: kubernet
 types.go; kubernetes-sigs/network-policy-api apis/v1alpha2/clusternetworkpolicy_types.go.
 """
 
-from __future__ import annotations
-
 import ipaddress
 from collections.abc import Iterable, Mapping
 from dataclasses import dataclass

@@ -7,8 +7,6 @@ Sources: kubernetes staging/src/k8s.io/api/networking/v1/types.go NetworkPolicyS
 apis/v1alpha2/clusternetworkpolicy_types.go, site-src/api-overview.md.
 """
 
-from __future__ import annotations
-
 from typing import NamedTuple
 
 from k8scourse.kube.networking.policies.behavior import BEFORE, PluginBehavior

@@ -1,7 +1,5 @@
 """DefaultBinder: binds through the API server."""
 
-from __future__ import annotations
-
 from typing import Any
 
 from k8scourse.kube.scheduler.framework import Plugin

@@ -1,7 +1,5 @@
 """DefaultPreemption: evicts lower-priority pods to make room. Implemented in kube/scheduler/preemption.py."""
 
-from __future__ import annotations
-
 from k8scourse.kube.scheduler.framework import Plugin
 
 

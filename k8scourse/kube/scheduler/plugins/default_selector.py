@@ -3,8 +3,6 @@
 This spreads a Service's pods across nodes and zones without any configuration in their manifest.
 """
 
-from __future__ import annotations
-
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.scheduler.pod_info import PodTraits
 from k8scourse.kube.scheduler.snapshot import Snapshot

@@ -1,7 +1,5 @@
 """DynamicResources: claims are not simulated, so this only provides the PostFilter message."""
 
-from __future__ import annotations
-
 from k8scourse.kube.scheduler import messages
 from k8scourse.kube.scheduler.framework import Plugin
 

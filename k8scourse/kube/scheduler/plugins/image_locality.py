@@ -1,7 +1,5 @@
 """ImageLocality: prefers nodes that already have the pod's images."""
 
-from __future__ import annotations
-
 from collections.abc import Hashable
 
 from k8scourse.kube.scheduler.framework import MAX_NODE_SCORE, CycleState, Plugin, PluginScope

@@ -5,8 +5,6 @@ The terms of running pods also apply, even if the incoming pod has none.
 Source: kubernetes: plugins/interpodaffinity
 """
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Hashable, Iterator, Sequence
 

@@ -1,7 +1,5 @@
 """NodeAffinity: nodeSelector and nodeAffinity."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from k8scourse.kube.component_helpers.node_affinity import preferred_score

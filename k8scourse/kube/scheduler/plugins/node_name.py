@@ -1,7 +1,5 @@
 """NodeName: restricts a pod with spec.nodeName to that node."""
 
-from __future__ import annotations
-
 from k8scourse.kube.scheduler import messages
 from k8scourse.kube.scheduler.framework import Code, CycleState, Plugin, Status, interest
 from k8scourse.kube.scheduler.node_info import NodeInfo

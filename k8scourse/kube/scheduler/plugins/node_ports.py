@@ -1,7 +1,5 @@
 """NodePorts: prevents host port conflicts on a node."""
 
-from __future__ import annotations
-
 from collections.abc import Collection, Iterable
 
 from k8scourse.kube.scheduler import messages

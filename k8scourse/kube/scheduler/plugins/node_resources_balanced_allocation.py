@@ -1,7 +1,5 @@
 """NodeResourcesBalancedAllocation: prefers nodes where the pod evens out CPU and memory allocation."""
 
-from __future__ import annotations
-
 from collections.abc import Sequence
 
 from k8scourse.kube.scheduler.framework import MAX_NODE_SCORE, CycleState, NodeGroup, Plugin, PluginScope

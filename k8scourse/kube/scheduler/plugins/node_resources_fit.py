@@ -1,7 +1,5 @@
 """NodeResourcesFit: requests must fit the free resources; less allocated nodes score higher (LeastAllocated)."""
 
-from __future__ import annotations
-
 from k8scourse.kube.scheduler import messages
 from k8scourse.kube.scheduler.framework import (
     MAX_NODE_SCORE,

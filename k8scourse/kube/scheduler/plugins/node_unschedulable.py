@@ -1,7 +1,5 @@
 """NodeUnschedulable: excludes cordoned nodes."""
 
-from __future__ import annotations
-
 from k8scourse.kube.component_helpers import taints
 from k8scourse.kube.component_helpers.tolerations import NO_SCHEDULE, any_tolerates
 from k8scourse.kube.scheduler import messages

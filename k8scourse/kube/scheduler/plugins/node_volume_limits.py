@@ -1,7 +1,5 @@
 """NodeVolumeLimits: enforces each CSI driver's per-node attachment limit."""
 
-from __future__ import annotations
-
 from collections import Counter
 from collections.abc import Collection, Mapping
 

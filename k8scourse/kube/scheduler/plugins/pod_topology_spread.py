@@ -3,8 +3,6 @@
 Source: kubernetes: plugins/podtopologyspread
 """
 
-from __future__ import annotations
-
 import math
 from collections.abc import Hashable, Sequence
 

@@ -1,7 +1,5 @@
 """PrioritySort: the order of the active queue."""
 
-from __future__ import annotations
-
 from k8scourse.kube.scheduler.framework import Plugin
 from k8scourse.kube.scheduler.pod_info import PodInfo
 

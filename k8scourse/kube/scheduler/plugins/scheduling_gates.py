@@ -1,7 +1,5 @@
 """SchedulingGates: a pod with gates stays out of the active queue."""
 
-from __future__ import annotations
-
 from k8scourse.kube.scheduler import messages
 from k8scourse.kube.scheduler.framework import Code, HintContext, Plugin, Status, interest
 from k8scourse.kube.scheduler.pod_info import PodInfo

@@ -1,7 +1,5 @@
 """TaintToleration: filters by NoSchedule and NoExecute taints and scores by PreferNoSchedule taints."""
 
-from __future__ import annotations
-
 from k8scourse.kube.component_helpers.tolerations import PREFER_NO_SCHEDULE, find_untolerated_taint, untolerated_taints
 from k8scourse.kube.scheduler import messages
 from k8scourse.kube.scheduler.framework import Code, CycleState, HintContext, Plugin, Status, interest, normalize_to_max

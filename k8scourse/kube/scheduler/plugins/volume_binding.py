@@ -1,7 +1,5 @@
 """VolumeBinding: restricts a pod to nodes where its volumes are accessible or can be provisioned."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 
 from k8scourse.kube.machinery.objects import Object, is_controlled_by

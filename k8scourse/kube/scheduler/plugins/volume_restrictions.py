@@ -1,7 +1,5 @@
 """VolumeRestrictions: enforces exclusive use of ReadWriteOncePod claims and some inline disks."""
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from typing import Any
 

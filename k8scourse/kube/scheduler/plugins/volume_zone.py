@@ -1,7 +1,5 @@
 """VolumeZone: restricts a pod to the zones and regions in its volumes' labels."""
 
-from __future__ import annotations
-
 from k8scourse.kube.machinery.well_known import REGION_LABEL, ZONE_LABEL
 from k8scourse.kube.scheduler import messages
 from k8scourse.kube.scheduler.framework import (

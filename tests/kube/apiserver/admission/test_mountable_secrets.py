@@ -3,8 +3,6 @@
 Source: kubernetes plugin/pkg/admission/serviceaccount/admission_test.go
 """
 
-from __future__ import annotations
-
 import json
 
 from k8scourse.api import Cluster

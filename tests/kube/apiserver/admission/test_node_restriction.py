@@ -1,7 +1,5 @@
 """What kubelets may write. Source: kubernetes plugin/pkg/admission/noderestriction/admission_test.go"""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """The content of the audit log. Source: kubernetes staging/src/k8s.io/apiserver/pkg/endpoints/filters/audit_test.go"""
 
-from __future__ import annotations
-
 import json
 from typing import Any
 

@@ -3,8 +3,6 @@
 Source: kubernetes staging/src/k8s.io/apiserver/pkg/audit/policy/checker_test.go, pkg/apis/audit/validation
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -4,8 +4,6 @@ Sources: kubernetes staging/src/k8s.io/apiserver/pkg/endpoints/handlers/update.g
 pkg/registry/core/pod/rest/authorize_test.go
 """
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.api import Cluster

@@ -4,8 +4,6 @@ Sources: kubernetes staging/src/k8s.io/component-helpers/auth/rbac/validation/po
 pkg/registry/rbac/validation/policy_compact_test.go
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

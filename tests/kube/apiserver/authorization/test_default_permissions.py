@@ -1,7 +1,5 @@
 """The cluster's components work with exactly the permissions of the default policy."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.api import Cluster

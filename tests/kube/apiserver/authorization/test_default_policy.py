@@ -1,7 +1,5 @@
 """The default policy is stored without going through the API server, so it must be what the server would make of it."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.api import Cluster

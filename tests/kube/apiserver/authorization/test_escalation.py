@@ -3,8 +3,6 @@
 Source: kubernetes pkg/registry/rbac/*/policybased/storage_test.go
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

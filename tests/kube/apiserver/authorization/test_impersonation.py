@@ -3,8 +3,6 @@
 Source: kubernetes staging/src/k8s.io/apiserver/pkg/endpoints/filters/impersonation/constrained_impersonation_test.go
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """What kubelets may do. Source: kubernetes plugin/pkg/auth/authorizer/node/node_authorizer_test.go"""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """A user without bindings can access only discovery and self-reviews."""
 
-from __future__ import annotations
-
 from k8scourse.api import Cluster
 from k8scourse.kube.apiserver.request import Request, resource_path
 from k8scourse.kube.kinds.registry import ResourceInfo

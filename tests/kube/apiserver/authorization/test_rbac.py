@@ -1,7 +1,5 @@
 """Decisions by roles and bindings. Source: kubernetes pkg/registry/rbac/validation/rule_test.go, rbac_test.go"""
 
-from __future__ import annotations
-
 from typing import Any
 
 from k8scourse.api import Cluster

@@ -1,7 +1,5 @@
 """Source: kubernetes plugin/pkg/auth/authorizer/rbac/rbac_test.go TestRuleMatches, docs of the RBAC authorizer."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -4,8 +4,6 @@ What everybody may is in the default bindings of system:authenticated and system
 plugin/pkg/auth/authorizer/rbac/bootstrappolicy/policy.go system:basic-user, system:discovery, system:public-info-viewer
 """
 
-from __future__ import annotations
-
 from collections.abc import Iterator
 
 import pytest

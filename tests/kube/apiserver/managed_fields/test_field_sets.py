@@ -1,7 +1,5 @@
 """Sets of fields and their FieldsV1. Source: structured-merge-diff fieldpath/{set,serialize,element}_test.go."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

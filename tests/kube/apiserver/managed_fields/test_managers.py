@@ -1,7 +1,5 @@
 """Managers through the API. Sources: test/integration/apiserver/apply/apply_test.go, managedfields/*_test.go."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

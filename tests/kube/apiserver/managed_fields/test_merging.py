@@ -1,7 +1,5 @@
 """Structured merge on values. Sources: structured-merge-diff typed/{merge,symdiff,toset,validate}_test.go."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -4,8 +4,6 @@ Sources: kubernetes pkg/registry/authorization/util/helpers_test.go,
 pkg/apis/authorization/validation/validation_test.go
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """A cluster with one pod, and ways to ask for tokens and to use them."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Authentication of service account tokens. Source: kubernetes pkg/serviceaccount/{jwt,claims}_test.go"""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

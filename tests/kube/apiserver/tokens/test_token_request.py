@@ -3,8 +3,6 @@
 Source: kubernetes pkg/registry/core/serviceaccount/storage/token_test.go, pkg/serviceaccount/claims_test.go
 """
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

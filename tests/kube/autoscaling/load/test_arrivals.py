@@ -1,7 +1,5 @@
 """Daily arrival rate curves."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.kube.autoscaling.load.arrivals import DAY, RETAIL_DAY, ArrivalsError, read_arrivals

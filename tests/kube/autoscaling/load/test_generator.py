@@ -1,7 +1,5 @@
 """Generated load on a cluster's pods, and the autoscalers' response."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse import Cluster

@@ -1,7 +1,5 @@
 """The fluid approximation of a request queue."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st

@@ -1,7 +1,5 @@
 """Raft invariants hold under injected faults, and disabling any rule violates one."""
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given, settings
 from hypothesis import strategies as st

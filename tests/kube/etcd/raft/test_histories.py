@@ -1,7 +1,5 @@
 """Linearizability checking, compared with a naive checker and run on faulty groups."""
 
-from __future__ import annotations
-
 from itertools import permutations
 
 import pytest

@@ -1,7 +1,5 @@
 """The quorum rules agree with a naive reference implementation."""
 
-from __future__ import annotations
-
 from hypothesis import given
 from hypothesis import strategies as st
 

@@ -1,7 +1,5 @@
 """Scripts in the language of etcd's own Raft tests; tools/parity/play_raft_script.py updates one after a change."""
 
-from __future__ import annotations
-
 from pathlib import Path
 
 import pytest

@@ -4,8 +4,6 @@ The answers in buildkit_answers.json come from its own front end, checks and cop
 nothing.
 """
 
-from __future__ import annotations
-
 import json
 import re
 from pathlib import Path

@@ -3,8 +3,6 @@
 Source: Docker's pages on the build cache; moby/buildkit solver/llbsolver/ops
 """
 
-from __future__ import annotations
-
 from hypothesis import given, settings
 from hypothesis import strategies as st
 

@@ -3,8 +3,6 @@
 Source: moby/buildkit frontend/dockerfile/dockerfile_copy_test.go; Dockerfile reference
 """
 
-from __future__ import annotations
-
 import pytest
 
 from tests.support.kube.building import build, contents, failure, rights, rules

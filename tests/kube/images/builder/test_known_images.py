@@ -3,8 +3,6 @@
 Source: GoogleContainerTools/distroless (config.bzl, testdata)
 """
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.kube.images.builder.known_images import known_image

@@ -3,8 +3,6 @@
 Source: moby/buildkit frontend/dockerfile (parser tests, instructions/parse_test.go)
 """
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.kube.images.builder.parser import MAX_LINE_BYTES, parse

@@ -1,7 +1,5 @@
 """The text report of a build."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.kube.images.builder.report import size_text

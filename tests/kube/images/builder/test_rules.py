@@ -3,8 +3,6 @@
 Source: moby/buildkit frontend/dockerfile/dockerfile_check_test.go
 """
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.kube.images.builder.rules import RULES

@@ -1,7 +1,5 @@
 """RUN commands that are simulated, looked up in a table, or unknown."""
 
-from __future__ import annotations
-
 import pytest
 
 from k8scourse.kube.images.builder.builder import Builder

@@ -3,8 +3,6 @@
 Source: moby/buildkit frontend/dockerfile/dockerfile_multistage_test.go; dockerfile2llb/convert.go
 """
 
-from __future__ import annotations
-
 import pytest
 
 from tests.support.kube.building import build, contents, failure, rules

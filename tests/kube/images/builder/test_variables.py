@@ -3,8 +3,6 @@
 The table follows the cases of moby/buildkit frontend/dockerfile/shell/lex_test.go.
 """
 
-from __future__ import annotations
-
 import pytest
 from hypothesis import given
 from hypothesis import strategies as st

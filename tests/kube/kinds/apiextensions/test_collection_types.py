@@ -1,8 +1,6 @@
 """How lists and maps of custom resources are merged. Source: staging/src/k8s.io/apiextensions-apiserver/pkg/apis/
 apiextensions/validation/validation_test.go (TestValidateCustomResourceDefinitionValidation)."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """Verdicts agree with the reference implementation, and compiled rules agree with the verdicts."""
 
-from __future__ import annotations
-
 from itertools import permutations
 
 import pytest

@@ -3,8 +3,6 @@
 Kubernetes: pkg/printers/internalversion/printers.go printPod.
 """
 
-from __future__ import annotations
-
 from collections.abc import Mapping
 from dataclasses import dataclass
 from typing import Any

@@ -1,7 +1,5 @@
 """kubernetes: pkg/printers/internalversion/printers_test.go TestPrintPod, TestPrintPodwithLayout and friends."""
 
-from __future__ import annotations
-
 from typing import Any
 
 import pytest

@@ -1,7 +1,5 @@
 """What the rules look at, and the violation that they report."""
 
-from __future__ import annotations
-
 import hashlib
 from collections.abc import Sequence
 from dataclasses import dataclass
@@ -106,7 +104,7 @@ class Comparison:
 
 
 @dataclass(frozen=True)
-class Evidence:
+class Footprint:
     """The starting state, what the learner did, and the resulting cluster. Rules must not change the clusters."""
 
     instance: TaskInstance
