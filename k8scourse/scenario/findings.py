@@ -128,6 +128,17 @@ class CommandOutput:
 
 
 @dataclass(frozen=True, slots=True)
+class FailedAssertion:
+    """The message of an assertion in a goal's Python function, and each command that the function ran before it."""
+
+    message: str
+    commands: tuple[tuple[str, CommandOutput], ...] = ()
+
+    def __str__(self) -> str:
+        return self.message
+
+
+@dataclass(frozen=True, slots=True)
 class FieldValue:
     """The value of a field, which may be MISSING."""
 

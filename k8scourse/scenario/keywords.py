@@ -29,12 +29,13 @@ class UnmetExpectation:
     """The actual value for an unmet expectation.
 
     *found* is data, such as a finding or a `FailureReason`, and is displayed with ``str()``. *about* is the (kind,
-    namespace, name) of the object to explain. *reason* is why a traced request failed.
+    namespace, name) of the object that fails. *reason* is why a traced request failed, and *command* shows the same.
     """
 
     found: object
     about: tuple[str, str, str] | None = None
     reason: Reason | None = None
+    command: str = ""
 
     def __post_init__(self) -> None:
         if isinstance(self.found, str):

@@ -21,7 +21,8 @@ class Failure:
     ``place`` is the path within the scenario (``do[2].check[0]``) and ``line`` is its line in the file. ``expected``
     and ``found`` are strings or objects from k8scourse.scenario.findings. ``time`` is the virtual time in nanoseconds
     since the epoch and ``elapsed`` is in nanoseconds since the start; both are None if no cluster was created. ``why``
-    lists the relevant component decisions, if known. ``reason`` is why a traced request failed.
+    lists the relevant component decisions, if known. ``reason``, ``about`` and ``command`` are those of the
+    `UnmetExpectation`.
     """
 
     kind: FailureKind
@@ -33,6 +34,8 @@ class Failure:
     elapsed: int | None = None
     why: str = ""
     reason: Reason | None = None
+    about: tuple[str, str, str] | None = None
+    command: str = ""
 
 
 @dataclass(frozen=True, slots=True)

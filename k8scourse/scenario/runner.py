@@ -2,7 +2,7 @@
 
 import traceback
 from collections.abc import Callable, Iterable, Iterator, Mapping
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 from functools import partial
 from typing import Any, TypeVar
 
@@ -148,9 +148,9 @@ class ScenarioRun:
                 yield self._failure(stop)
                 continue
             if miss is not None:
-                yield self._failure(
-                    _Stop("missed", located.path, expected, miss.found), self._explain(miss), miss.reason
-                )
+                stop = _Stop("missed", located.path, expected, miss.found)
+                failure = self._failure(stop, self._explain(miss), miss.reason)
+                yield replace(failure, about=miss.about, command=miss.command)
 
     def _evaluate(self, name: str, argument: Any) -> UnmetExpectation | None:
         return EXPECTATIONS[name].evaluate(self._context, self._context.expand_placeholders(argument))
