@@ -1,11 +1,11 @@
 """Applies a manifest to a fork, and marks the places in its text that the API server rejects."""
 
 import json
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import replace
-from itertools import islice
 from typing import TYPE_CHECKING, Any, Literal, NamedTuple
 
+from k8scourse.analysis.differences import Comparison
 from k8scourse.analysis.manifests.errors import immutable_error, is_about_immutable_field, rejection_errors
 from k8scourse.analysis.manifests.lineage import reference
 from k8scourse.analysis.manifests.schema_errors import FieldError
@@ -14,7 +14,7 @@ from k8scourse.cluster.manifests import objects_in
 from k8scourse.cluster.origins import Reference
 from k8scourse.kube.kubectl.output import Output
 from k8scourse.kube.machinery.error_locations import position_of
-from k8scourse.kube.machinery.fieldpath import MISSING, Path, get_path, set_path
+from k8scourse.kube.machinery.fieldpath import MISSING, get_path, set_path
 from k8scourse.kube.machinery.yaml import Document, ManifestError, read_documents
 from k8scourse.messages.editor import Diagnostic
 from k8scourse.simulation.engine import StepLimitError
@@ -119,24 +119,14 @@ def refusal_of(fork: BaseCluster, document: Document, status: Mapping[str, Any])
     """Return why an update is rejected. For an immutable field, the server may name only `spec`, so try each change."""
     if is_about_immutable_field(status) and (stored := _send(fork, "get -o json", document)).ok:
         (live,) = json.loads(stored.stdout)["items"]
-        for path in islice(_changed_paths(document.value, live), _MAX_TRIED_CHANGES):
+        differences = Comparison().differences(document.value, live)
+        paths = [difference.path for difference in differences if difference.before is not MISSING]
+        for path in paths[:_MAX_TRIED_CHANGES]:
             changed = set_path(live, path, get_path(document.value, path))
             output = _send(fork, "replace --dry-run=server", replace(document, value=changed))
             if is_about_immutable_field(output.status or {}):
                 return immutable_error(path, document.value)
     return rejection_errors(fork, document.value, status)[0]
-
-
-def _changed_paths(written: Any, live: Any, path: Path = ()) -> Iterator[Path]:
-    """Yield the fields of a manifest whose values the live object does not have."""
-    if isinstance(written, dict) and isinstance(live, dict):
-        for name, value in written.items():
-            yield from _changed_paths(value, live.get(name, MISSING), (*path, name))
-    elif isinstance(written, list) and isinstance(live, list) and len(written) == len(live):
-        for index, value in enumerate(written):
-            yield from _changed_paths(value, live[index], (*path, index))
-    elif written != live:
-        yield path
 
 
 def _mark_field(text: str, document: Document, error: FieldError, severity: Literal["error", "warning"]) -> Diagnostic:

@@ -1,18 +1,16 @@
 """Small edits of a learner's work, and the comparison that finds them."""
 
 import re
-from collections.abc import Iterable, Iterator, Sequence
-from difflib import SequenceMatcher
+from collections.abc import Iterable, Iterator
 from enum import IntEnum
 from typing import Any, Literal, NamedTuple
 
+from k8scourse.analysis.differences import MAX_ENTRIES, Comparison, Difference, Pair, pair
 from k8scourse.kube.machinery.fieldpath import MISSING, Path, all_fields, format_path, get_path, remove_path, set_path
 from k8scourse.kube.machinery.text import edit_distance
 from k8scourse.kube.machinery.well_known import RESTARTED_AT_ANNOTATION
 from k8scourse.scenario.comparisons import is_same_value
 
-MAX_ENTRIES = 40
-"""The number of list entries, objects, lines or commands that are compared with each other."""
 _MAX_WORD_LENGTH = 200
 
 _ASSIGNED = re.compile(
@@ -88,24 +86,27 @@ class CandidateEdit(NamedTuple):
 
 def compare(target: Target, old: Any, new: Any, path: Path = ()) -> Iterator[Change]:
     """Yield the changes that turn *old* into *new*. Their paths refer to *old*, and the order in lists is ignored."""
-    if old == new or _is_assigned(path, old, new):
-        return
-    name = path[-1] if path else ""
-    if name in _ALWAYS_PRESENT:
-        old = old or {}
-        new = new or {}
-    if isinstance(old, dict) and isinstance(new, dict):
-        for key in {**old, **new}:
-            yield from compare(target, old.get(key, MISSING), new.get(key, MISSING), (*path, key))
-    elif isinstance(old, list) and isinstance(new, list) and name not in ("command", "args"):
-        partners = pair(old, new)
-        for index, entry in enumerate(old[:MAX_ENTRIES]):
-            yield from compare(target, entry, new[partners[index]] if index in partners else MISSING, (*path, index))
-        for index, entry in enumerate(new[:MAX_ENTRIES]):
-            if index not in partners.values():
-                yield from compare(target, MISSING, entry, (*path, len(old)))
-    elif old is MISSING or new is MISSING or not is_same_value(format_path(path), old, new):
-        yield Change(target, path, old, new)
+    comparison = Comparison(
+        pair_entries=_by_similarity,
+        is_ignored=lambda difference: _is_assigned(difference.path, difference.before, difference.after),
+        is_same=lambda difference: is_same_value(format_path(difference.path), difference.before, difference.after),
+        is_entered=lambda difference: difference.name in _ALWAYS_PRESENT,
+    )
+    for difference in comparison.differences(old, new, path, field_names(path)):
+        yield Change(target, difference.path, difference.before, difference.after)
+
+
+def _by_similarity(lists: Difference) -> list[Pair] | None:
+    if lists.name in ("command", "args"):
+        return None
+    partners = pair(lists.before, lists.after)
+    pairs = []
+    for index, entry in enumerate(lists.before[:MAX_ENTRIES]):
+        pairs.append(Pair(index, entry, lists.after[partners[index]] if index in partners else MISSING))
+    for index, entry in enumerate(lists.after[:MAX_ENTRIES]):
+        if index not in partners.values():
+            pairs.append(Pair(len(lists.before), MISSING, entry))
+    return pairs
 
 
 def _is_assigned(path: Path, old: Any, new: Any) -> bool:
@@ -141,46 +142,6 @@ def apply_changes(value: Any, changes: Iterable[Change]) -> Any:
         else:
             value = set_path(value, change.path, change.new)
     return value
-
-
-def pair(old: Sequence[Any], new: Sequence[Any]) -> dict[int, int]:
-    """Return the index of the most similar entry of *new* for each entry of *old*, as long as some are left."""
-    scores = []
-    for old_index, old_entry in enumerate(old[:MAX_ENTRIES]):
-        for new_index, new_entry in enumerate(new[:MAX_ENTRIES]):
-            scores.append((-similarity(old_entry, new_entry), old_index, new_index))
-    partners: dict[int, int] = {}
-    for _, old_index, new_index in sorted(scores):
-        if old_index not in partners and new_index not in partners.values():
-            partners[old_index] = new_index
-    return partners
-
-
-def similarity(first: Any, second: Any) -> float:
-    """Return a number between 0, for values that have nothing in common, and 1, for equal ones."""
-    if first == second:
-        return 1
-    if not isinstance(first, dict | list):
-        return SequenceMatcher(None, str(first)[:_MAX_WORD_LENGTH], str(second)[:_MAX_WORD_LENGTH]).ratio()
-    first_settings = settings(first)
-    second_settings = settings(second)
-    shared = first_settings & second_settings
-    # An entry whose values are all wrong is still recognized by its fields.
-    has_same_fields = {setting[:-1] for setting in first_settings} == {setting[:-1] for setting in second_settings}
-    overlap = (len(shared) + 0.9 * has_same_fields) / (len(first_settings | second_settings) + 1)
-    return (is_namesake(first, second) + overlap) / 2
-
-
-def is_namesake(first: Any, second: Any) -> bool:
-    """Return whether two entries of a list have the same name or key."""
-    if not (isinstance(first, dict) and isinstance(second, dict)):
-        return False
-    return any(field in first and first[field] == second.get(field) for field in ("name", "key"))
-
-
-def settings(value: Any) -> set[tuple[str, ...]]:
-    """Return the field names and the value of each scalar in *value*, wherever it is in a list."""
-    return {(*field_names(path), str(scalar)) for path, scalar in scalars(value)}
 
 
 def scalars(value: Any, path: Path = ()) -> Iterator[tuple[Path, Any]]:

@@ -4,7 +4,8 @@ from base64 import b64decode
 from collections.abc import Sequence
 from typing import Any
 
-from k8scourse.checking.diagnosis.changes import CandidateEdit, Change, is_misspelling, is_namesake
+from k8scourse.analysis.differences import is_namesake
+from k8scourse.checking.diagnosis.changes import CandidateEdit, Change, is_misspelling
 from k8scourse.checking.diagnosis.command_lines import command_name, flag_and_value, is_wait
 from k8scourse.checking.diagnosis.object_commands import is_restart
 from k8scourse.checking.diagnosis.object_differences import LABEL_FIELDS, NAME, NAMESPACE

@@ -5,8 +5,8 @@ import shlex
 from collections.abc import Sequence
 from typing import Any
 
+from k8scourse.analysis.manifests.yaml_text import as_block
 from k8scourse.checking.diagnosis.changes import Change, Target, compare, in_safe_order
-from k8scourse.checking.diagnosis.yaml_text import as_block
 from k8scourse.checking.objects import as_manifest, object_id
 from k8scourse.kube.machinery.fieldpath import MISSING, Path, get_path, set_path
 from k8scourse.kube.machinery.objects import Object

@@ -6,6 +6,7 @@ from functools import cache
 from itertools import islice
 from typing import Any
 
+from k8scourse.analysis.differences import pair, similarity
 from k8scourse.checking.diagnosis.changes import (
     MAX_ENTRIES,
     CandidateEdit,
@@ -15,9 +16,7 @@ from k8scourse.checking.diagnosis.changes import (
     compare,
     field_names,
     is_misspelling,
-    pair,
     scalars,
-    similarity,
 )
 from k8scourse.checking.diagnosis.snapshot import Case, Snapshot, Version, WrittenObject
 from k8scourse.checking.objects import RBAC_KINDS, as_manifest, object_id, pod_spec

@@ -3,6 +3,7 @@
 import re
 from collections.abc import Iterator, Sequence
 
+from k8scourse.analysis.differences import pair
 from k8scourse.checking.diagnosis.changes import (
     MAX_ENTRIES,
     CandidateEdit,
@@ -11,7 +12,6 @@ from k8scourse.checking.diagnosis.changes import (
     Target,
     compare,
     is_misspelling,
-    pair,
 )
 from k8scourse.checking.diagnosis.command_lines import (
     command_name,

@@ -12,6 +12,7 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from typing import Any
 
+from k8scourse.analysis.manifests.yaml_text import with_documents
 from k8scourse.checking.diagnosis.changes import CandidateEdit, Change, Target, apply_changes, compare
 from k8scourse.checking.diagnosis.command_lines import (
     changing_commands,
@@ -30,7 +31,6 @@ from k8scourse.checking.diagnosis.object_commands import (
     update_command,
 )
 from k8scourse.checking.diagnosis.snapshot import Case
-from k8scourse.checking.diagnosis.yaml_text import with_documents
 from k8scourse.checking.goal_runner import GoalRunner, Steps
 from k8scourse.checking.objects import as_manifest, documents_of, is_gone, object_id, stored_objects
 from k8scourse.checking.result import GoalResult, RemedyStep

@@ -2,9 +2,10 @@
 
 import re
 from collections.abc import Iterator, Mapping
-from typing import Any, NamedTuple
+from typing import Any
 
-from k8scourse.kube.machinery.fieldpath import Path, format_path
+from k8scourse.analysis.differences import Comparison, Difference, Pair
+from k8scourse.kube.machinery.fieldpath import MISSING, Path, format_path
 from k8scourse.scenario.comparisons import is_same_value
 
 _BOOKKEEPING = re.compile(
@@ -27,48 +28,13 @@ _ENTRY_KEYS = {
 """The fields that identify the entries of a list, wherever they are in it."""
 
 
-class FieldChange(NamedTuple):
-    """A field or list entry that differs. A value is None where it is missing."""
+def diff(old: Any, new: Any, path: Path = (), field: tuple[str, ...] = ()) -> Iterator[Difference]:
+    """Yield the changes from *old* to *new*, with None for a missing value.
 
-    path: Path
-    field: tuple[str, ...]
-    """Like `path`, but with the key of a list entry, or `*`, in place of its index, which can change."""
-    before: Any
-    after: Any
-
-    def matches(self, pattern: str) -> bool:
-        """Return whether a regular expression matches the whole of `field`, written with dots."""
-        return re.fullmatch(pattern, ".".join(self.field)) is not None
-
-
-def diff(old: Any, new: Any, path: Path = (), field: tuple[str, ...] = ()) -> Iterator[FieldChange]:
-    """Yield the changes from *old* to *new*. Quantities, durations and selectors are compared by value."""
-    if old == new or _BOOKKEEPING.fullmatch(".".join(field)):
-        return
-    name = field[-1] if field else ""
-    if name == "clusterIP" and "None" not in (old, new):
-        return
-    if _are_both(Mapping, old, new):
-        if name.lower().endswith("selector") and is_same_value(name, old, new):
-            return
-        old = old or {}
-        new = new or {}
-        for key in {**old, **new}:
-            yield from diff(old.get(key), new.get(key), (*path, key), (*field, str(key)))
-    elif _are_both(list, old, new) and name not in ("command", "args"):
-        yield from _entry_changes(old or [], new or [], path, field)
-    elif not is_same_value(format_path(path), old, new):
-        yield FieldChange(path, field, old, new)
-
-
-def _entry_changes(old: list[Any], new: list[Any], path: Path, field: tuple[str, ...]) -> Iterator[FieldChange]:
-    """Yield the entries that a list has gained or lost, and the changes within the others."""
-    for index, key, before, after in _paired_entries(field[-1] if field else "", old, new):
-        change = FieldChange((*path, index), (*field, key), before, after)
-        if before is not None and after is not None:
-            yield from diff(before, after, change.path, change.field)
-        elif not _BOOKKEEPING.fullmatch(".".join(change.field)):
-            yield change
+    Quantities, durations and selectors are compared by value.
+    """
+    comparison = Comparison(_by_key, _is_ignored, _is_same, _is_entered)
+    return map(_with_none, comparison.differences(old, new, path, field))
 
 
 def overlaps(first: Path, second: Path) -> bool:
@@ -76,23 +42,47 @@ def overlaps(first: Path, second: Path) -> bool:
     return first[: len(second)] == second[: len(first)]
 
 
-def _are_both(kind: type, old: Any, new: Any) -> bool:
-    return bool(old or new) and isinstance(old, kind | None) and isinstance(new, kind | None)
+def _with_none(change: Difference) -> Difference:
+    before = None if change.before is MISSING else change.before
+    after = None if change.after is MISSING else change.after
+    return change._replace(before=before, after=after)
 
 
-def _paired_entries(name: str, old: list[Any], new: list[Any]) -> Iterator[tuple[int, str, Any, Any]]:
-    """Yield the index, the key, and the old and new version of each list entry that differs."""
-    removed = {index: entry for index, entry in enumerate(old) if entry not in new}
-    added = {index: entry for index, entry in enumerate(new) if entry not in old}
-    may_be_renamed = name in _CONTAINER_LISTS and len(old) == len(new)
+def _is_ignored(change: Difference) -> bool:
+    if change.name == "clusterIP" and "None" not in (change.before, change.after):
+        return True
+    if change.name.lower().endswith("selector") and isinstance(change.before, Mapping):
+        return change.matches(_BOOKKEEPING) or is_same_value(change.name, change.before, change.after)
+    return change.matches(_BOOKKEEPING)
+
+
+def _is_same(change: Difference) -> bool:
+    change = _with_none(change)
+    return is_same_value(format_path(change.path), change.before, change.after)
+
+
+def _is_entered(change: Difference) -> bool:
+    """A new list entry is one change, and an empty mapping, such as `emptyDir`, differs from none."""
+    is_entry = bool(change.path) and isinstance(change.path[-1], int)
+    return not is_entry and bool(change.before or change.after)
+
+
+def _by_key(lists: Difference) -> list[Pair] | None:
+    """Pair the entries that differ, wherever they are in their lists."""
+    name = lists.name
+    if name in ("command", "args"):
+        return None
+    removed = {index: entry for index, entry in enumerate(lists.before) if entry not in lists.after}
+    added = {index: entry for index, entry in enumerate(lists.after) if entry not in lists.before}
+    may_be_renamed = name in _CONTAINER_LISTS and len(lists.before) == len(lists.after)
+    pairs = []
     for index, entry in added.items():
         key = _entry_key(name, entry)
         candidates = [place for place, other in removed.items() if _entry_key(name, other) == key]
         if not candidates and may_be_renamed:
             candidates = list(removed)
-        yield index, key, removed.pop(candidates[0]) if candidates else None, entry
-    for index, entry in removed.items():
-        yield index, _entry_key(name, entry), entry, None
+        pairs.append(Pair(index, removed.pop(candidates[0]) if candidates else MISSING, entry, key))
+    return pairs + [Pair(index, entry, MISSING, _entry_key(name, entry)) for index, entry in removed.items()]
 
 
 def _entry_key(list_name: str, entry: Any) -> str:

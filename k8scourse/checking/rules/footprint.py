@@ -7,11 +7,12 @@ from enum import Enum
 from functools import cached_property
 from typing import NamedTuple
 
+from k8scourse.analysis.differences import Difference
 from k8scourse.api import Cluster
 from k8scourse.checking.effects.design import Design
 from k8scourse.checking.effects.facts import is_respelled
 from k8scourse.checking.objects import object_id, object_title, pod_spec, stored_objects
-from k8scourse.checking.rules.diff import FieldChange, diff
+from k8scourse.checking.rules.diff import diff
 from k8scourse.checking.rules.writes import OPENING, ObjectWrites
 from k8scourse.kube.machinery.fieldpath import Path, get_path
 from k8scourse.kube.machinery.objects import Object, controller_of
@@ -88,7 +89,7 @@ class Comparison:
     edit: ObjectWrites | None = None
 
     @cached_property
-    def pod_changes(self) -> list[FieldChange]:
+    def pod_changes(self) -> list[Difference]:
         """The changes within the Pod spec. The two versions may be of different kinds."""
         before = pod_spec(self.original)
         after = pod_spec(self.obj)
@@ -187,7 +188,7 @@ class Footprint:
     def _design(self) -> Design:
         return Design(self.after, start=self.before)
 
-    def is_overruled(self, obj: Object, change: FieldChange) -> bool:
+    def is_overruled(self, obj: Object, change: Difference) -> bool:
         """Return whether a change only scales a workload whose size an autoscaler decides."""
         return change.path == ("spec", "replicas") and bool(change.after) and object_id(obj) in self._autoscaled
 

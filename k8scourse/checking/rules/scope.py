@@ -4,8 +4,8 @@ import re
 from collections.abc import Iterator
 
 from k8scourse.analysis.annotations.readers import readers_of
+from k8scourse.analysis.differences import Difference
 from k8scourse.checking.objects import WORKLOADS, is_gone, object_id, object_title, pod_spec, selects
-from k8scourse.checking.rules.diff import FieldChange
 from k8scourse.checking.rules.footprint import Footprint, Violation
 from k8scourse.checking.rules.writes import OPENING, ObjectWrites
 from k8scourse.checking.wording.fields import field_name, plain
@@ -72,7 +72,7 @@ def _changes(footprint: Footprint, original: Object, edit: ObjectWrites) -> Iter
             yield Violation(text, (original,), "changed", change.path, step, is_harmless=is_harmless)
 
 
-def _describe(change: FieldChange) -> str:
+def _describe(change: Difference) -> str:
     if change.after is None:
         return "was removed"
     if change.before is None:
@@ -137,7 +137,7 @@ def references(obj: Object) -> Iterator[tuple[str, str, Path]]:
 # Harmless extras
 
 
-def _is_harmless(footprint: Footprint, obj: Object, change: FieldChange) -> bool:
+def _is_harmless(footprint: Footprint, obj: Object, change: Difference) -> bool:
     """Return whether a change neither takes anything away nor can meet a goal by a route that is not allowed."""
     if change.before is not None:
         return footprint.is_overruled(obj, change)

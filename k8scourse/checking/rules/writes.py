@@ -7,9 +7,10 @@ from functools import cached_property
 from itertools import islice
 from typing import Any
 
+from k8scourse.analysis.differences import Difference
 from k8scourse.api import Cluster
 from k8scourse.checking.objects import is_gone, is_object
-from k8scourse.checking.rules.diff import FieldChange, diff, overlaps
+from k8scourse.checking.rules.diff import diff, overlaps
 from k8scourse.kube.apiserver.storage import object_key
 from k8scourse.kube.machinery.fieldpath import Path, get_path
 from k8scourse.kube.machinery.objects import Object
@@ -29,10 +30,10 @@ class Write:
     new: Object | None
 
     @cached_property
-    def changes(self) -> list[FieldChange]:
+    def changes(self) -> list[Difference]:
         """The fields that the request changed. Creating or deleting an object changes all of it."""
         if self.old is None or self.new is None:
-            return [FieldChange((), (), self.old, self.new)]
+            return [Difference((), (), self.old, self.new)]
         return list(diff(self.old, self.new))
 
 
@@ -67,7 +68,7 @@ class ObjectWrites:
         """Whether the object comes from the learner, and not from the task's setup or a controller."""
         return self.original is None and self.writes[0].old is None
 
-    def own_changes(self) -> Iterator[tuple[FieldChange, int]]:
+    def own_changes(self) -> Iterator[tuple[Difference, int]]:
         """Yield each remaining difference from the start that is the learner's, with the step that made it."""
         if self.original is None or self.current is None:
             return
@@ -95,7 +96,7 @@ class ObjectWrites:
         fields = [change.field for change in write.changes] or [()]
         return all(any(field[: len(outer)] == outer for outer in later) for field in fields)
 
-    def _writes_to(self, change: FieldChange) -> list[Write]:
+    def _writes_to(self, change: Difference) -> list[Write]:
         """Return the learner's writes to a field since anyone else last changed it."""
         writes = []
         for write in self.history:

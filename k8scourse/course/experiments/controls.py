@@ -4,23 +4,9 @@ import re
 from collections.abc import Collection, Mapping, Sequence
 from typing import Any, NamedTuple
 
-import yaml
-
-from k8scourse.course.manifest_text import EntryLines
-from k8scourse.kube.machinery.fieldpath import (
-    MISSING,
-    FieldPathError,
-    Path,
-    get_path,
-    parse_path,
-    remove_path,
-    set_path,
-)
+from k8scourse.analysis.manifests.yaml_text import TRAILING_COMMENT, entry_lines
+from k8scourse.kube.machinery.fieldpath import MISSING, FieldPathError, get_path, parse_path, remove_path, set_path
 from k8scourse.kube.machinery.yaml import Document, ManifestError, read_documents
-
-_MAX_LIST_COLUMNS = 42
-"""What the editor beside a lesson shows on a laptop. A longer list gets a line for each item."""
-_TRAILING_COMMENT = re.compile(r"""\s+#[^"']*$""")
 
 
 class Binding(NamedTuple):
@@ -110,10 +96,12 @@ class Control:
         if self._pattern:
             return self._bind_lines(self._pattern, text)
         try:
-            document = next(filter(self._is_subject, read_documents(text)), None)
-            return self._bind_field(text.split("\n"), document) if document else None
+            for index, document in enumerate(read_documents(text)):
+                if self._is_subject(document):
+                    return self._bind_field(text, index, document.value)
         except ManifestError, FieldPathError:
             return None
+        return None
 
     def require_binding(self, text: str) -> Binding:
         """Return the control's lines in *text*. Raises ValueError if it has no place there."""
@@ -144,75 +132,26 @@ class Control:
         matching = [index for index, option in enumerate(options) if _code_of(option) == _code_of(present)]
         return Binding(start, end, options, matching[0] if matching else None)
 
-    def _bind_field(self, lines: list[str], document: Document) -> Binding | None:
-        layout = EntryLines(lines, document)
-        obj = document.value
-        if not layout.is_block((), obj):
+    def _bind_field(self, text: str, document: int, obj: Any) -> Binding | None:
+        entry = entry_lines(text, document, self._path)
+        if entry is None:
             return None
-        entry = self._entry(layout, obj)
-        if get_path(obj, entry) is MISSING:
-            parent = get_path(obj, entry[:-1])
-            last = len(parent) - 1 if isinstance(parent, list) else list(parent)[-1]
-            _, end, column = layout.span((*entry[:-1], last))
-            start = end
-            prefix = " " * column
-        else:
-            start, end, column = layout.span(entry)
-            prefix = lines[start][:column]
-        comment = _TRAILING_COMMENT.search(lines[start]) if start < end else None
-
         options = []
         for value in self._values:
             edited = remove_path(obj, self._path) if value is None else set_path(obj, self._path, value)
-            options.append(_entry_lines(entry[-1], get_path(edited, entry), prefix, comment[0] if comment else ""))
+            options.append(entry.with_value(get_path(edited, entry.path)))
         present = get_path(obj, self._path)
         present = None if present is MISSING else present
         selected = self._values.index(present) if present in self._values else None
         if selected is not None:
-            options[selected] = lines[start:end]
-        return Binding(start, end, options, selected)
-
-    def _entry(self, layout: EntryLines, obj: Any) -> Path:
-        """Return the path of the field, or of the parent that must be written with it: one that is absent or inline."""
-        for length in range(1, len(self._path)):
-            if not layout.is_block(self._path[:length], get_path(obj, self._path[:length])):
-                return self._path[:length]
-        return self._path
+            options[selected] = text.split("\n")[entry.start : entry.end]
+        return Binding(entry.start, entry.end, options, selected)
 
 
 def without_comment(line: str) -> str:
     """Return a line of YAML or of a script without its comment and its trailing spaces."""
-    return "" if line.lstrip().startswith("#") else _TRAILING_COMMENT.sub("", line).rstrip()
+    return "" if line.lstrip().startswith("#") else TRAILING_COMMENT.sub("", line).rstrip()
 
 
 def _code_of(lines: Sequence[str]) -> list[str]:
     return list(filter(None, map(without_comment, lines)))
-
-
-def _entry_lines(key: str | int, value: Any, prefix: str, comment: str) -> list[str]:
-    if value is MISSING:
-        # The first field of an item shares its line with the dash, which the other fields still need.
-        return [prefix.rstrip()] if prefix.strip() else []
-    entry = (value,) if isinstance(key, int) else {key: value}
-    first, *others = yaml.dump(entry, Dumper=_Dumper, sort_keys=False, allow_unicode=True).splitlines()
-    if isinstance(value, list) and len(prefix + first) > _MAX_LIST_COLUMNS:
-        first, *others = yaml.dump(entry, Dumper=_BlockDumper, sort_keys=False, allow_unicode=True).splitlines()
-    return [f"{prefix}{first}{comment}", *(" " * len(prefix) + line for line in others)]
-
-
-class _BlockDumper(yaml.SafeDumper):
-    """Writes YAML as the lessons do, with indented lists and double quotes."""
-
-    def increase_indent(self, flow: bool = False, indentless: bool = False) -> None:
-        super().increase_indent(flow, False)
-
-    def choose_scalar_style(self) -> str:
-        return super().choose_scalar_style().replace("'", '"')
-
-
-class _Dumper(_BlockDumper):
-    """Writes a list of plain values on a single line."""
-
-    def represent_sequence(self, tag: str, sequence: Any, flow_style: bool | None = None) -> yaml.SequenceNode:
-        is_plain = isinstance(sequence, list) and not any(isinstance(item, dict | list) for item in sequence)
-        return super().represent_sequence(tag, sequence, is_plain)

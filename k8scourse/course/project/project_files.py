@@ -10,8 +10,7 @@ from typing import NamedTuple
 
 from k8scourse.analysis.manifests.indentation import with_indented_lists
 from k8scourse.content.loader import find_task, milestone_ids
-from k8scourse.course.manifest_text import MARK
-from k8scourse.course.project.project_merge import merge_files
+from k8scourse.course.project.project_merge import MARK, merge_files
 from k8scourse.course.working_folder.progress import FILES_SUFFIX, Progress
 from k8scourse.host.filenames import is_portable
 from k8scourse.shop.packages import Package

@@ -10,10 +10,12 @@ from dataclasses import dataclass, field
 from difflib import SequenceMatcher
 from typing import Any
 
-from k8scourse.course.manifest_text import with_values
+from k8scourse.analysis.manifests.yaml_text import edited
 from k8scourse.kube.machinery.fieldpath import MISSING, all_fields, get_path
 from k8scourse.kube.machinery.yaml import ManifestError, dump_yaml, read_documents
 
+MARK = "# from the course"
+"""The comment on each new or changed field."""
 _SEPARATOR = "---\n"
 
 _Key = tuple[str, str]
@@ -38,11 +40,12 @@ def merge_files(own: Mapping[str, str], before: Mapping[str, str], after: Mappin
         values = [objects.merge(document) for document in documents]
         if values == documents:
             continue
-        edited = with_values(text, values)
-        if edited is None:
-            edited = _SEPARATOR.join(dump_yaml(value) for value in values if value is not None)
+        values = [value for value in values if value is not None]
+        new_text = None if path.endswith(".json") else edited(text.replace("\r\n", "\n"), values, MARK)
+        if new_text is None:
+            new_text = _SEPARATOR.join(dump_yaml(value) for value in values)
             merged.replaced.append(f"the layout and comments of {path}")
-        merged.files[path] = edited
+        merged.files[path] = new_text
 
     for path, reference in after.items():
         if reference == before.get(path):

@@ -1,7 +1,9 @@
 """Words the difference between two versions of an object."""
 
 import json
+from collections.abc import Iterable
 
+from k8scourse.analysis.differences import Comparison, Difference, Pair, by_position
 from k8scourse.analysis.reasons.words import enumeration
 from k8scourse.kube.machinery.fieldpath import MISSING, Path, all_fields, format_path, get_path
 from k8scourse.kube.machinery.objects import Object
@@ -67,27 +69,43 @@ def _settings(obj: Object) -> object:
 
 def _changed_fields(old: object, new: object) -> str:
     """Return the words for a change to a few fields, or ""."""
-    values = {}
-    for path, value in all_fields(new):
-        if not isinstance(value, dict | list) and get_path(old, path) != value:
-            values[path] = entry_text(_field_name(path), value if isinstance(value, str) else json.dumps(value))
-    changes = {"set": list(values.values()), "added": [], "removed": _fields_missing_in(new, old)}
-    if len(values) > 2 or changes["removed"]:
-        changes["set"] = [text for path, text in values.items() if get_path(old, path) is not MISSING]
-        changes["added"] = _fields_missing_in(old, new)
-    # Removing an item of a list shifts the later ones, which nobody has set.
-    is_shifted = changes["set"] and any(name.endswith("]") for name in changes["removed"])
-    if is_shifted or not 0 < sum(map(len, changes.values())) <= 3:
+    values = []
+    new_values = []
+    added = []
+    removed = []
+    for path, _, before, after in Comparison(_changed_entries).differences(old, new):
+        if after is MISSING:
+            removed.append(_field_name(path))
+            continue
+        new_values += _values_in(after, path)
+        if before is MISSING:
+            added.append(_field_name(path))
+        else:
+            values += _values_in(after, path)
+    changes = {"set": values, "added": added, "removed": removed}
+    if len(new_values) <= 2 and not removed:
+        changes = {"set": new_values, "added": [], "removed": []}
+    if not 0 < sum(map(len, changes.values())) <= 3:
         return ""
     clauses = [f"{verb} {enumeration([f'`{text}`' for text in texts])}" for verb, texts in changes.items() if texts]
     preposition = "from" if changes["removed"] else "to" if changes["added"] else "in"
     return f"{enumeration(clauses)} {preposition} ".replace("{}", "{ }")
 
 
-def _fields_missing_in(one: object, other: object) -> list[str]:
-    """Return the names of the topmost fields that only *other* has."""
-    paths = [path for path, _ in all_fields(other) if get_path(one, path) is MISSING]
-    return [_field_name(path) for path in paths if get_path(one, path[:-1]) is not MISSING]
+def _changed_entries(lists: Difference) -> Iterable[Pair]:
+    """Pair entries by position, unless some were added or removed: that shifts the later ones, which nobody has set."""
+    removed = [Pair(index, entry, MISSING) for index, entry in enumerate(lists.before) if entry not in lists.after]
+    added = [Pair(index, MISSING, entry) for index, entry in enumerate(lists.after) if entry not in lists.before]
+    return by_position(lists) or removed + added
+
+
+def _values_in(value: object, path: Path) -> list[str]:
+    """Return each scalar in a value as name=value."""
+    texts = []
+    for inner_path, inner in ((path, value), *all_fields(value, path)):
+        if not isinstance(inner, dict | list):
+            texts.append(entry_text(_field_name(inner_path), inner if isinstance(inner, str) else json.dumps(inner)))
+    return texts
 
 
 def _field_name(path: Path) -> str:

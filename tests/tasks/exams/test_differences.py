@@ -1,25 +1,10 @@
 """An exam's report names each wrong value under the fault that caused it."""
 
-import pytest
-
-from k8scourse.kube.machinery.fieldpath import MISSING
-from k8scourse.tasks.exams.differences import describe_faults, differences, restored
+from k8scourse.tasks.exams.differences import describe_faults, restored
 
 
 def settings(namespace, **data):
     return {"kind": "ConfigMap", "metadata": {"name": "web", "namespace": namespace}, "data": data}
-
-
-@pytest.mark.parametrize(
-    ("expected", "actual", "found"),
-    [
-        ([1, 2], [1, 3], [((1,), 2, 3)]),
-        ([1], [1, 2], [((), [1], [1, 2])]),
-        ({"a": 1}, {"b": 2}, [(("a",), 1, MISSING), (("b",), MISSING, 2)]),
-    ],
-)
-def test_the_innermost_fields_differ(expected, actual, found):
-    assert list(differences(expected, actual)) == found
 
 
 def test_each_fault_lists_only_its_own_field_or_object():

@@ -6,7 +6,7 @@ import pytest
 from hypothesis import given
 from hypothesis import strategies as st
 
-from k8scourse.checking.diagnosis.yaml_text import as_block, with_documents
+from k8scourse.analysis.manifests.yaml_text import as_block, edited, with_documents
 from k8scourse.kube.machinery.yaml import read_documents
 
 TEXT = """\
@@ -51,8 +51,8 @@ def values_of(text: str) -> list[Any]:
     ],
 )
 def test_comments_quotes_and_layout_are_kept(old: str, new: str) -> None:
-    edited = TEXT.replace(old, new)
-    assert with_documents(TEXT, values_of(edited)) == edited
+    wanted = TEXT.replace(old, new)
+    assert with_documents(TEXT, values_of(wanted)) == wanted
 
 
 WORDS = st.sampled_from(["a", "b", "true", "1", "x: y", "- z", "two\nlines\n", ""])
@@ -71,3 +71,10 @@ def test_the_result_has_the_wanted_values(old: Any, new: Any) -> None:
 def test_a_file_with_an_alias_gets_the_wanted_values() -> None:
     wanted = [{"a": {"b": 1}, "c": {"b": 2}}]
     assert values_of(with_documents("a: &x {b: 1}\nc: *x\n", wanted)) == wanted
+
+
+def test_only_new_and_changed_entries_are_marked() -> None:
+    text = "type: ClusterIP  # inside\nports:\n  - port: 80  # public\n  - port: 9090  # admin only\n"
+    wanted = {"type": "NodePort", "ports": [{"port": 80}], "selector": {"app": "web"}}
+    marked = "type: NodePort  # new  # inside\nports:\n  - port: 80  # public\nselector:  # new\n  app: web\n"
+    assert edited(text, [wanted], "# new") == marked
