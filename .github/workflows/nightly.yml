@@ -16,14 +16,14 @@ jobs:
       matrix:
         options: [ONLY=long, ONLY=fuzz, ONLY=platforms ALL=1]
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-python@v6
+      - uses: actions/checkout@v7
+      - uses: actions/setup-python@v7
         id: newest
         with:
           python-version: "3.x"
           check-latest: true
           update-environment: false
-      - uses: actions/setup-python@v6
+      - uses: actions/setup-python@v7
         with:
           python-version: "3.15"
       - uses: mamba-org/setup-micromamba@v3
@@ -34,7 +34,7 @@ jobs:
   audit:
     runs-on: ubuntu-24.04
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - name: Look for known vulnerabilities in the Python packages
         run: pipx run pip-audit --disable-pip --require-hashes --requirement constraints.txt
       - name: Look for known vulnerabilities in the npm packages

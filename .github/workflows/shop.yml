@@ -18,8 +18,8 @@ jobs:
         # The shop at the end of the route One day, and at the end of the core path.
         milestone: [project/print-orders, project/finale]
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-python@v6
+      - uses: actions/checkout@v7
+      - uses: actions/setup-python@v7
         with:
           python-version: "3.15"
       - uses: helm/kind-action@v1

@@ -18,8 +18,8 @@ jobs:
           - {python: "3.15", targets: test ci}
           - {python: "3.14", targets: test}
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-python@v6
+      - uses: actions/checkout@v7
+      - uses: actions/setup-python@v7
         with:
           python-version: ${{ matrix.python }}
       - uses: mamba-org/setup-micromamba@v3
@@ -34,8 +34,8 @@ jobs:
           - {os: windows-2025, python: .venv/Scripts/python}
           - {os: macos-15, python: .venv/bin/python}
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-python@v6
+      - uses: actions/checkout@v7
+      - uses: actions/setup-python@v7
         with:
           python-version: "3.15"
       - run: python start.py --install test
@@ -47,6 +47,6 @@ jobs:
   workflows:
     runs-on: ubuntu-24.04
     steps:
-      - uses: actions/checkout@v5
+      - uses: actions/checkout@v7
       - uses: mamba-org/setup-micromamba@v3
       - run: micromamba create -q -y -p "$RUNNER_TEMP/lint" -c conda-forge actionlint && "$RUNNER_TEMP/lint/bin/actionlint"

@@ -619,7 +619,9 @@ export interface FileEdit {
 /**
  * A request or a response without content.
  */
-export interface Empty {}
+export interface Empty {
+  [k: string]: never;
+}
 /**
  * A file in base64.
  */
@@ -1011,7 +1013,64 @@ export interface InitialState {
   files?: WorkbenchFile[];
   screen?: TerminalScreen;
   answer?: AnswerCells;
-  task?: Instructions | GoalsCard | ExamCard | null;
+  task?:
+    | (Instructions & {
+        can_show_fix?: never;
+        can_show_solution?: never;
+        debrief?: never;
+        exam?: never;
+        export_label?: never;
+        goals?: never;
+        has_hint?: never;
+        has_own_text?: never;
+        hints?: never;
+        id?: never;
+        is_checking?: never;
+        is_searching?: never;
+        met?: never;
+        points?: never;
+        problems?: never;
+        reports?: never;
+        retake?: never;
+        rules?: never;
+        scores?: never;
+        solution?: never;
+        solved?: never;
+        status?: never;
+        subject?: never;
+        success?: never;
+        unapplied?: never;
+        warnings?: never;
+      })
+    | (GoalsCard & {
+        exam?: never;
+      })
+    | (ExamCard & {
+        can_show_fix?: never;
+        can_show_solution?: never;
+        debrief?: never;
+        export_label?: never;
+        has_hint?: never;
+        has_own_text?: never;
+        hints?: never;
+        is_checking?: never;
+        is_searching?: never;
+        met?: never;
+        points?: never;
+        problems?: never;
+        reports?: never;
+        retake?: never;
+        rules?: never;
+        scores?: never;
+        solution?: never;
+        solved?: never;
+        status?: never;
+        subject?: never;
+        success?: never;
+        text?: never;
+        unapplied?: never;
+      })
+    | null;
   progress?: ProgressReport;
   hides_editor?: boolean;
   hides_totals?: boolean;
@@ -1521,6 +1580,9 @@ export interface TimeChartSpec {
 export interface Panel {
   label: string;
   series: Series[];
+  /**
+   * @default false
+   */
   main: boolean;
 }
 /**
@@ -1529,7 +1591,13 @@ export interface Panel {
 export interface Series {
   name: string;
   points: [number, number][];
+  /**
+   * @default "focus"
+   */
   color: string;
+  /**
+   * @default "area"
+   */
   style: "area" | "line" | "dashed" | "linear";
 }
 /**
@@ -1554,11 +1622,56 @@ export interface TransferRequests {
   copy: [CopyRequest, CopiedCourse];
   download: [DownloadRequest, DownloadedWork];
   keep: [DownloadRequest, WorkBackup];
-  restore: [RestoreRequest, RestoredWork | ErrorStatus];
-  open: [AssignmentRequest, OpenedAssignment | ErrorStatus];
+  restore: [
+    RestoreRequest,
+    (
+      | (RestoredWork & {
+          error?: never;
+        })
+      | (ErrorStatus & {
+          files?: never;
+          notes?: never;
+          written?: never;
+        })
+    )
+  ];
+  open: [
+    AssignmentRequest,
+    (
+      | (OpenedAssignment & {
+          error?: never;
+        })
+      | (ErrorStatus & {
+          folder?: never;
+          notes?: never;
+          written?: never;
+        })
+    )
+  ];
   hand_in: [NameRequest, PackedSubmission];
-  original: [NameRequest, NotebookCells | ErrorStatus];
-  update: [NameRequest, UpdatedCells | ErrorStatus];
+  original: [
+    NameRequest,
+    (
+      | (NotebookCells & {
+          error?: never;
+        })
+      | (ErrorStatus & {
+          cells?: never;
+        })
+    )
+  ];
+  update: [
+    NameRequest,
+    (
+      | (UpdatedCells & {
+          error?: never;
+        })
+      | (ErrorStatus & {
+          cells?: never;
+          kept?: never;
+        })
+    )
+  ];
 }
 /**
  * The archive that a browser keeps for a temporary server.
@@ -1664,7 +1777,64 @@ export interface WorkbenchState {
   files?: WorkbenchFile[];
   screen?: TerminalScreen;
   answer?: AnswerCells;
-  task?: Instructions | GoalsCard | ExamCard | null;
+  task?:
+    | (Instructions & {
+        can_show_fix?: never;
+        can_show_solution?: never;
+        debrief?: never;
+        exam?: never;
+        export_label?: never;
+        goals?: never;
+        has_hint?: never;
+        has_own_text?: never;
+        hints?: never;
+        id?: never;
+        is_checking?: never;
+        is_searching?: never;
+        met?: never;
+        points?: never;
+        problems?: never;
+        reports?: never;
+        retake?: never;
+        rules?: never;
+        scores?: never;
+        solution?: never;
+        solved?: never;
+        status?: never;
+        subject?: never;
+        success?: never;
+        unapplied?: never;
+        warnings?: never;
+      })
+    | (GoalsCard & {
+        exam?: never;
+      })
+    | (ExamCard & {
+        can_show_fix?: never;
+        can_show_solution?: never;
+        debrief?: never;
+        export_label?: never;
+        has_hint?: never;
+        has_own_text?: never;
+        hints?: never;
+        is_checking?: never;
+        is_searching?: never;
+        met?: never;
+        points?: never;
+        problems?: never;
+        reports?: never;
+        retake?: never;
+        rules?: never;
+        scores?: never;
+        solution?: never;
+        solved?: never;
+        status?: never;
+        subject?: never;
+        success?: never;
+        text?: never;
+        unapplied?: never;
+      })
+    | null;
   progress?: ProgressReport;
   /**
    * Whether the task starts without its editor.

@@ -14,7 +14,7 @@ from pathlib import Path
 
 ROOT = Path(__file__).resolve().parents[2]
 NODE_VERSION = 26
-"""The oldest that is taken from PATH. A learner who has only Python builds with the latest that PyPI has."""
+"""The oldest that is taken from PATH. A learner who has only Python gets it from PyPI."""
 HASH_FILE = "sources.sha256"
 
 
