@@ -3,12 +3,11 @@ import type { EditQueue } from "./edits.js";
 import type * as messages from "./messages.js";
 
 /** A table such as `LessonRequests` has a pair for each kind of request: its content, and that of its response. */
-export type RequestOf<Pair extends [unknown, unknown]> = keyof Pair[0] extends never ? Record<string, never> : Pair[0];
+export type RequestOf<Pair extends [unknown, unknown]> = Pair[0];
 export type ResponseOf<Pair extends [unknown, unknown]> = Pair[1];
 /** The arguments that follow the kind. Only a request without required fields may leave out its content. */
-export type ContentOf<Pair extends [unknown, unknown]> = object extends Pair[0]
-  ? [content?: RequestOf<Pair>]
-  : [content: RequestOf<Pair>];
+export type ContentOf<Pair extends [unknown, unknown]> =
+  Record<never, never> extends Pair[0] ? [content?: RequestOf<Pair>] : [content: RequestOf<Pair>];
 
 type KeysOf<Union> = Union extends unknown ? keyof Union : never;
 /** A union whose members can be told apart by reading a field that only some of them have. */
