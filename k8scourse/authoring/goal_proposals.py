@@ -29,11 +29,11 @@ from k8scourse.checking.objects import (
     stored_objects,
 )
 from k8scourse.checking.wording.effects import describe_fact
-from k8scourse.checking.wording.objects import title
 from k8scourse.kube.images.behavior import repository
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.labels import selector_from
 from k8scourse.kube.machinery.objects import Object, controller_of
+from k8scourse.scenario.wording.objects import title
 from k8scourse.tasks.exams.requirements import grants, policy_spec
 
 _TOPICS = {

@@ -12,12 +12,12 @@ from k8scourse.checking.effects.commands import echoed_text
 from k8scourse.checking.effects.facts import Fact
 from k8scourse.checking.keywords.outcome_steps import latest_run, logs_of, requests_for
 from k8scourse.checking.objects import WORKLOADS, containers_of, pod_spec
-from k8scourse.checking.wording.objects import title
 from k8scourse.kube.kubelet.pod_network import reply_of
 from k8scourse.kube.kubelet.runtime import all_containers
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking.ingress_routing import rules_of
+from k8scourse.scenario.wording.objects import title
 
 Expectation = Mapping[str, Any]
 

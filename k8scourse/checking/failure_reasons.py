@@ -7,13 +7,13 @@ from k8scourse.checking.answer_cluster import AnswerBackend
 from k8scourse.checking.keywords.access_bounds import Counterexample
 from k8scourse.checking.objects import object_id
 from k8scourse.checking.result import GoalResult
-from k8scourse.checking.wording.expectations import describe_actual, describe_expected, gives_away
 from k8scourse.kube.apiserver.users import UserInfo
 from k8scourse.kube.machinery.fieldpath import format_path
 from k8scourse.scenario.backend import ConnectionResult
 from k8scourse.scenario.diagnostics import suggest
 from k8scourse.scenario.findings import AccessReviewResult, FailedExpectation
 from k8scourse.scenario.outcome import Failure
+from k8scourse.scenario.wording.expectations import describe_actual, describe_expected, gives_away
 from k8scourse.tasks.model import Goal, Task, TaskInstance
 
 

@@ -21,10 +21,10 @@ from k8scourse.checking.starting_state import (
 from k8scourse.checking.work import Effort, Work
 from k8scourse.errors import K8sCourseError
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.scenario.keywords import keyword_of
 from k8scourse.scenario.model import LocatedValue, Scenario
 from k8scourse.scenario.outcome import Failure
 from k8scourse.scenario.rules import may_fail
-from k8scourse.tasks.keywords import keyword_of
 from k8scourse.tasks.model import AnswerPart, Goal, Task, TaskInstance
 
 

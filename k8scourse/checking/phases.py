@@ -10,8 +10,8 @@ from typing import NamedTuple
 from k8scourse.api import Cluster
 from k8scourse.kube.addons.keda.scaling_controller import ScalingController
 from k8scourse.kube.autoscaling.horizontal_controller import HorizontalController
+from k8scourse.scenario.keywords import keyword_of
 from k8scourse.scenario.model import LocatedValue
-from k8scourse.tasks.keywords import keyword_of
 
 
 class PollingPhase(NamedTuple):

@@ -18,10 +18,10 @@ from k8scourse.checking.task_session import TaskSession
 from k8scourse.kube.kubelet.observations import settings_of, workload_of
 from k8scourse.kube.kubelet.runtime import all_containers
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.scenario.keywords import applies, keyword_of
 from k8scourse.scenario.model import LocatedValue
 from k8scourse.simulation.engine import StepLimitError
 from k8scourse.tasks.answer_cells import as_answers
-from k8scourse.tasks.keywords import applies, keyword_of
 from k8scourse.tasks.model import Task, TaskInstance
 
 _SETTLING_TIME = "2m"

@@ -1,7 +1,6 @@
 """Finds the errors in the content of a task's file: against its JSON Schema, and between its keys."""
 
 import json
-import re
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cache
 from importlib import resources
@@ -10,9 +9,10 @@ from typing import TYPE_CHECKING, Any
 from k8scourse.kube.machinery.fieldpath import all_fields
 from k8scourse.scenario import grammar
 from k8scourse.scenario.diagnostics import Violation, one_of, suggest
+from k8scourse.scenario.keywords import KEYWORDS
 from k8scourse.scenario.model import Path
+from k8scourse.scenario.schemas import fields
 from k8scourse.tasks.faults import fault_names
-from k8scourse.tasks.keywords import KEYWORDS, fields, scenario_schema
 from k8scourse.tasks.model import DEFAULT_PARTS
 from k8scourse.tasks.policy import EARLIER_TYPES, EXAM, POLICIES, current_type
 from k8scourse.tasks.solution import SOLUTION_KEYS, as_text, goal_id, has_files
@@ -35,25 +35,10 @@ def task_schema() -> dict[str, Any]:
     schema = json.loads(resources.files("k8scourse.tasks").joinpath("task.schema.json").read_text("utf-8"))
     types = [name for name, policy in POLICIES.items() if not policy.is_from_pool]
     schema["properties"]["type"]["anyOf"] = [{"enum": types}, {"pattern": f"^({'|'.join(EARLIER_TYPES)})$"}]
-    schema["$defs"] |= {"action": _step_schema(is_action=True), "expectation": _step_schema(is_action=False)}
     answer = {**fields(part={"$ref": "#/$defs/id"}), "description": "Runs a part of the learner's answer again."}
-    schema["$defs"]["action"]["properties"] |= {"answer": answer, "check": {"$ref": "#/$defs/expectations"}}
+    records = {word: record for word, record in KEYWORDS.items() if record.is_declared_in("k8scourse")}
+    schema["$defs"] |= grammar.step_schemas(records, answer=answer, check={"$ref": "#/$defs/expectations"})
     return schema
-
-
-def _step_schema(*, is_action: bool) -> dict[str, Any]:
-    """Return the schema of an entry of `do` or `expect`.
-
-    Words without a record are patterns, so that they stay valid although no editor and no error suggests them.
-    """
-    offered = {}
-    for word, record in KEYWORDS.items():
-        if record.is_action == is_action:
-            offered[word] = {**record.schema, "description": record.meaning or "See docs/keywords.md."}
-    of_scenarios = grammar.schema()["$defs"]["action" if is_action else "expectation"]["properties"]
-    others = [word for word in of_scenarios if word not in offered and word != "check"]
-    patterns = {f"^{re.escape(word)}$": scenario_schema(word, is_action=is_action) for word in others}
-    return {**fields(**offered), "patternProperties": patterns, "minProperties": 1, "maxProperties": 1}
 
 
 def is_private_exam(content: Content) -> bool:

@@ -10,18 +10,49 @@ from k8scourse.scenario.failure_reasons import FailureReason, failure_reason
 from k8scourse.scenario.findings import CommandOutput, Observed
 from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, expectation
 from k8scourse.scenario.response import ActionResponse
+from k8scourse.scenario.schemas import (
+    INTEGER,
+    LABELS,
+    TEXT_OR_TEXTS,
+    TRUE,
+    choice,
+    each,
+    fields,
+    list_of,
+)
+from k8scourse.scenario.wording import etcd, responses
 
 Argument = Mapping[str, Any]
+_WATCH_EVENT = fields(
+    "type",
+    "name reason resource_version resource_version_greater_than",
+    type=choice("ADDED", "MODIFIED", "DELETED", "BOOKMARK", "ERROR"),
+    code=INTEGER,
+    message_contains=TEXT_OR_TEXTS,
+    annotations=LABELS,
+)
 
 
-@expectation("accepted", checks_response=True)
+@expectation(
+    "accepted", "true", TRUE, checks_response=True, words=responses.accepted, is_symptom=True, is_about_settings=True
+)
 def accepted(context: ScenarioContext, _: Any) -> UnmetExpectation | None:
+    """The last action succeeded."""
     answer = context.response({})
     return None if answer.ok else UnmetExpectation(answer)
 
 
-@expectation("rejected", checks_response=True)
+@expectation(
+    "rejected",
+    "{code: 422, message_contains: Duplicate value}",
+    fields("", "reason field message", code=INTEGER, message_contains=TEXT_OR_TEXTS),
+    checks_response=True,
+    words=responses.rejected,
+    is_symptom=True,
+    is_about_settings=True,
+)
 def rejected(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
+    """The last action failed with this error."""
     answer = context.response({})
     if answer.ok:
         return UnmetExpectation(failure_reason("request_succeeded"))
@@ -40,16 +71,34 @@ def _message_contains(answer: ActionResponse, expected: str | list[str]) -> bool
     return values.contains_all(answer.message, expected) or values.contains_all(answer.combined_output, expected)
 
 
-@expectation("warning", checks_response=True)
+@expectation(
+    "warning",
+    "{message_contains: deprecated}",
+    fields("message_contains", message_contains=TEXT_OR_TEXTS),
+    checks_response=True,
+    words=responses.warning,
+    is_symptom=True,
+    is_about_settings=True,
+)
 def warning(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
+    """The API server sent this warning in response to the last action."""
     warnings = context.response({}).warnings
     if any(values.contains_all(text, argument["message_contains"]) for text in warnings):
         return None
     return UnmetExpectation(_found_warnings(warnings))
 
 
-@expectation("no_warning", checks_response=True)
+@expectation(
+    "no_warning",
+    "true",
+    TRUE,
+    checks_response=True,
+    words=responses.no_warning,
+    is_symptom=True,
+    is_about_settings=True,
+)
 def no_warning(context: ScenarioContext, _: Any) -> UnmetExpectation | None:
+    """The API server sent no warning in response to the last action."""
     warnings = context.response({}).warnings
     return UnmetExpectation(_found_warnings(warnings)) if warnings else None
 
@@ -58,8 +107,22 @@ def _found_warnings(warnings: Sequence[str]) -> FailureReason:
     return failure_reason("warnings_sent", warnings=tuple(warnings)) if warnings else failure_reason("no_warning_sent")
 
 
-@expectation("output", checks_response=True)
+@expectation(
+    "output",
+    "{exit: 0, stdout_contains: web}",
+    fields(
+        "",
+        "stdout matches",
+        exit=INTEGER,
+        **each("stdout_contains stderr_contains contains not_contains", TEXT_OR_TEXTS),
+    ),
+    checks_response=True,
+    is_symptom=True,
+)
 def output(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
+    """The last command had this result. `contains`, `not_contains` and the regular expression `matches` look at both
+    output streams, and `stdout` is the whole standard output.
+    """
     answer = context.response({})
     if answer.exit_code is None:
         raise UndefinedNameError("the last response is not from a kubectl command")
@@ -87,8 +150,16 @@ def _output_of(answer: ActionResponse) -> CommandOutput:
     return CommandOutput(answer.exit_code, (answer.stdout or "").strip("\n"), (answer.stderr or "").strip("\n"))
 
 
-@expectation("response", checks_response=True)
+@expectation(
+    "response",
+    "{of: r, code: 403}",
+    fields("of", "reason message", code=INTEGER, message_contains=TEXT_OR_TEXTS),
+    checks_response=True,
+    words=responses.response,
+    is_symptom=True,
+)
 def response(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
+    """An earlier request got this response."""
     answer = context.response(argument)
     status = answer.status or {}
     fits = (
@@ -100,8 +171,15 @@ def response(context: ScenarioContext, argument: Argument) -> UnmetExpectation |
     return None if fits else UnmetExpectation(answer)
 
 
-@expectation("watched")
+@expectation(
+    "watched",
+    "{of: w, equals: [{type: ADDED, name: a}]}",
+    fields("of equals", equals=list_of(_WATCH_EVENT)),
+    words=etcd.watched,
+    is_symptom=True,
+)
 def watched(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
+    """A `watch` received exactly these events."""
     events = context.response(argument).events
     expected = argument["equals"]
     if len(events) == len(expected) and all(map(_event_matches, events, expected, strict=False)):

@@ -3,23 +3,49 @@
 from collections.abc import Mapping
 from typing import Any
 
-from k8scourse.kube.apiserver.request import Request, read_url
 from k8scourse.kube.apiserver.users import ANONYMOUS
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.findings import AccessReviewResult, Observed
 from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, expectation
+from k8scourse.scenario.schemas import (
+    FLAG,
+    INTEGER,
+    MAPPING,
+    TEXT_LIST,
+    TEXT_OR_TEXTS,
+    TRUE,
+    choice,
+    fields,
+    list_of,
+)
 from k8scourse.scenario.values import contains_all, matches_subset
+from k8scourse.scenario.wording import permissions
 
 Argument = Mapping[str, Any]
 
 _REVIEWS = "/apis/authorization.k8s.io/v1"
 _ATTRIBUTES = {"api_group": "group", **{name: name for name in ("resource", "subresource", "name", "namespace")}}
 _DENIED_CODES = (401, 403)
+_RBAC_KINDS = ("Role", "ClusterRole", "RoleBinding", "ClusterRoleBinding")
 
 
-@expectation("can_i")
+@expectation(
+    "can_i",
+    "{user: ann, verb: get, api_group: apps, resource: deployments, namespace: dev, allowed: true}",
+    fields(
+        "user verb allowed",
+        "api_group resource subresource name namespace url reason",
+        groups=TEXT_LIST,
+        allowed=FLAG,
+        reason_contains=TEXT_OR_TEXTS,
+    ),
+    words=permissions.can_i,
+    is_symptom=True,
+    is_about_settings=True,
+    depends_on=_RBAC_KINDS,
+)
 def can_i(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
-    """Check the result of a SubjectAccessReview for exactly this user and these groups."""
+    """A SubjectAccessReview for exactly this user and these `groups` has this result."""
     spec: dict[str, Any] = {"user": argument["user"], "groups": argument.get("groups", [])}
     if "url" in argument:
         spec["nonResourceAttributes"] = {"verb": argument["verb"], "path": argument["url"]}
@@ -36,9 +62,17 @@ def can_i(context: ScenarioContext, argument: Argument) -> UnmetExpectation | No
     return None if fits else UnmetExpectation(AccessReviewResult(allowed, reason))
 
 
-@expectation("rules")
+@expectation(
+    "rules",
+    '{user: ann, namespace: dev, includes: [{apiGroups: [""], resources: [pods], verbs: [get]}]}',
+    fields(
+        "user", "namespace", groups=TEXT_LIST, includes=list_of(MAPPING), excludes=list_of(MAPPING), incomplete=FLAG
+    ),
+    words=permissions.rules,
+    is_about_settings=True,
+)
 def rules(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
-    """Check the rules that a SelfSubjectRulesReview returns for the user."""
+    """`kubectl auth can-i --list` shows the user these rules, and none of those in `excludes`."""
     spec = {"namespace": argument.get("namespace", "default")}
     found = _review(context, "selfsubjectrulesreviews", spec, argument["user"], argument.get("groups", ()))
     listed = [*found["resourceRules"], *found["nonResourceRules"]]
@@ -59,9 +93,27 @@ def _review(
     return answer.body["status"]
 
 
-@expectation("can_request")
+@expectation(
+    "can_request",
+    "{user: ann, method: GET, url: /api/v1/nodes, allowed: false}",
+    fields(
+        "method url allowed",
+        "user message",
+        groups=TEXT_LIST,
+        unauthenticated=TRUE,
+        token=choice("invalid"),
+        impersonate=fields("", "user", groups=TEXT_LIST),
+        allowed=FLAG,
+        code=INTEGER,
+        message_contains=TEXT_OR_TEXTS,
+    ),
+    words=permissions.can_request,
+    is_symptom=True,
+    is_about_settings=True,
+    depends_on=_RBAC_KINDS,
+)
 def can_request(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
-    """Check whether a request is allowed, discarding any changes that it makes."""
+    """The API server allows or denies this request. Any change that it makes is discarded."""
     user, headers = argument.get("user"), _headers(argument)
     if "unauthenticated" in argument or "token" in argument:
         user = ANONYMOUS
@@ -87,24 +139,3 @@ def _headers(argument: Argument) -> dict[str, str]:
     if "token" in argument:
         headers["authorization"] = f"Bearer {argument['token']}"
     return headers
-
-
-@expectation("request_attributes")
-def request_attributes(_: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
-    """Check a request's authorization attributes. Unlisted attributes must be empty."""
-    info = Request(argument["method"], *read_url(argument["url"])).info
-    found = {
-        "resource_request": info.is_resource_request,
-        "verb": info.verb,
-        "api_group": info.group,
-        "resource": info.resource,
-        "subresource": info.subresource,
-        "namespace": info.namespace,
-        "name": info.name,
-    }
-    expected = {key: argument.get(key, key == "resource_request" or "") for key in found}
-    return (
-        None
-        if found == expected
-        else UnmetExpectation(Observed({key: value for key, value in found.items() if value != ""}))
-    )

@@ -151,10 +151,6 @@ class Backend(Protocol):
         """Set a metric. *entry* has the format of `metrics` in the cluster configuration."""
         ...
 
-    def autoscale(self, kind: str, namespace: str, name: str) -> None:
-        """Reconcile a HorizontalPodAutoscaler once without scaling history, or poll a ScaledJob once."""
-        ...
-
     def score(self, pod: str, namespace: str, node: str, plugin: str) -> int | None:
         """Return the normalized, weighted score that a plugin assigned to a node when the pod was scheduled."""
         ...

@@ -1,20 +1,36 @@
 """Scenario actions and expectations for image builds (see docs/keywords.md)."""
 
 import fnmatch
-import shlex
-from collections.abc import Mapping, Sequence
-from dataclasses import replace
+from collections.abc import Mapping
 from typing import TYPE_CHECKING, Any
 
-from k8scourse.kube.images.reference import ImageReferenceError, default_pull_policy, parse_image
 from k8scourse.kube.shell.tree import Directory, File, Link, Node, find
 from k8scourse.scenario.backend import Backend
+from k8scourse.scenario.cluster_schema import FILE_CONTENT
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.failure_reasons import FailureReason, failure_reason
 from k8scourse.scenario.findings import Observed
 from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, action, expectation
 from k8scourse.scenario.response import ActionResponse
+from k8scourse.scenario.schemas import (
+    COUNT,
+    FLAG,
+    INTEGER,
+    INTEGER_LIST,
+    LABELS,
+    TEXT,
+    TEXT_LIST,
+    TEXT_OR_TEXTS,
+    TRUE,
+    choice,
+    each,
+    either,
+    fields,
+    mapping_of,
+    matching,
+)
 from k8scourse.scenario.values import contains_all
+from k8scourse.scenario.wording import images
 
 if TYPE_CHECKING:
     from k8scourse.kube.images.builder.builder import Build
@@ -22,14 +38,21 @@ if TYPE_CHECKING:
 
 Argument = Mapping[str, Any]
 _TYPES = {File: "file", Directory: "dir", Link: "symlink"}
-_NOT_STARTED = "unable to start container process"
 _STARTUP_NS = 2_000_000_000
 """The time in nanoseconds that a container is given to start or fail."""
+_COMMAND = {**TEXT_LIST, "type": ["array", "null"]}
+_LINT = fields("rule", line=COUNT)
 
 
-@action("build", has_response=True, fills=False)
+@action(
+    "build",
+    '{dockerfile: "FROM alpine:3.22", tag: "app:1"}',
+    fields("", "dockerfile target tag", build_args=LABELS),
+    has_response=True,
+    fills=False,
+)
 def build(context: ScenarioContext, argument: Argument) -> ActionResponse:
-    """Build an image, reporting a build failure in the response."""
+    """Builds an image. It also accepts `target` and `build_args`."""
     done = context.backend.image_builder.build(
         argument.get("dockerfile"),
         target=argument.get("target"),
@@ -47,19 +70,11 @@ def _build_result(done: Build) -> FailureReason:
     return failure_reason("build_error", line=done.error.line or None, error=str(done.error))
 
 
-@action("write_files", fills=False)
+@action("write_files", '{server.js: "2"}', {**mapping_of(FILE_CONTENT), "minProperties": 1}, fills=False)
 def write_files(context: ScenarioContext, argument: Argument) -> None:
-    """Write files to the build context."""
+    """Writes files to the build context."""
     image_builder = context.backend.image_builder
     image_builder.context = image_builder.context.with_files(argument)
-
-
-@action("touch_files", fills=False)
-def touch_files(context: ScenarioContext, argument: Sequence[str]) -> None:
-    """Simulate touching files. Builds ignore modification times, so this only checks that the files exist."""
-    for path in argument:
-        if not context.backend.image_builder.context.exists(path):
-            raise UndefinedNameError(f"the build context has no file {path}")
 
 
 def _last_build(context: ScenarioContext) -> Build:
@@ -69,7 +84,7 @@ def _last_build(context: ScenarioContext) -> Build:
     return last
 
 
-def _runnable_image(context: ScenarioContext) -> Image:
+def runnable_image(context: ScenarioContext) -> Image:
     # Imported lazily because few scenarios need the image builder.
     from k8scourse.kube.images.builder.image_builder import as_image
 
@@ -83,16 +98,22 @@ def _last_successful_build(context: ScenarioContext) -> Build:
     return last
 
 
-@expectation("built", checks_response=True)
+@expectation("built", "true", TRUE, checks_response=True, is_symptom=True)
 def built(context: ScenarioContext, argument: bool) -> UnmetExpectation | None:
-    """Check that the last build succeeded."""
+    """The last build succeeded."""
     last = _last_build(context)
     return None if last.error is None else UnmetExpectation(_build_result(last))
 
 
-@expectation("build_error", checks_response=True)
+@expectation(
+    "build_error",
+    "{line: 2, message_contains: unknown instruction}",
+    fields(line=COUNT, message_contains=TEXT_OR_TEXTS),
+    checks_response=True,
+    is_symptom=True,
+)
 def build_error(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
-    """Check that the last build failed with the given message and line."""
+    """The last build failed with this error."""
     error = _last_build(context).error
     if error is None:
         return UnmetExpectation(failure_reason("build_succeeded"))
@@ -103,9 +124,22 @@ def build_error(context: ScenarioContext, argument: Argument) -> UnmetExpectatio
     return UnmetExpectation(_build_result(_last_build(context)))
 
 
-@expectation("image")
+@expectation(
+    "image",
+    '{has_shell: false, user: "65532", argv: [/app], no_env: [TOKEN]}',
+    fields(
+        "",
+        "base user workdir stopsignal",
+        has_shell=FLAG,
+        **each("entrypoint cmd", _COMMAND),
+        **each("env labels", LABELS),
+        **each("argv no_env exposed volumes shell healthcheck", TEXT_LIST),
+    ),
+    words=images.image,
+    is_symptom=True,
+)
 def image(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
-    """Check the listed fields of the image configuration."""
+    """The image of the last build has this configuration. It also accepts `base`, `workdir`, `env` and `exposed`."""
     done = _last_successful_build(context)
     config = done.config
     if any(name in config.env for name in argument.get("no_env", ())):
@@ -131,9 +165,22 @@ def image(context: ScenarioContext, argument: Argument) -> UnmetExpectation | No
     return UnmetExpectation(Observed(wrong)) if wrong else None
 
 
-@expectation("image_file")
+@expectation(
+    "image_file",
+    '{file: /app, exists: true, owner: "0:0", mode: "0755"}',
+    fields(
+        "file",
+        "content",
+        exists=FLAG,
+        type=choice(*_TYPES.values()),
+        owner=matching("^[0-9]+:[0-9]+$"),
+        mode=matching("^[0-7]{4}$"),
+    ),
+    words=images.image_file,
+    is_symptom=True,
+)
 def image_file(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
-    """Check the existence and attributes of a file in the image."""
+    """The image of the last build has this file."""
     node = find(_last_successful_build(context).root, argument["file"], follow=False)
     if node is None:
         missing = failure_reason("image_lacks_file", path=argument["file"])
@@ -150,11 +197,25 @@ def _file_attributes(node: Node) -> dict[str, Any]:
     return found | {"content": node.content} if isinstance(node, File) else found
 
 
-@expectation("image_run")
+@expectation(
+    "image_run",
+    "{starts: true}",
+    fields(
+        "starts",
+        "reason",
+        **each("command args", TEXT_LIST),
+        starts=FLAG,
+        exit_code=INTEGER,
+        **each("message_contains log_contains", TEXT_OR_TEXTS),
+        exits=either(INTEGER, choice("nonzero")),
+    ),
+    words=images.image_run,
+    is_symptom=True,
+)
 def image_run(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
-    """Run the image in a pod and check whether it starts, how it exits and what it logs."""
-    trial = context.backend.trial({"probe": _runnable_image(context)})
-    status = _run(trial, {name: argument[name] for name in ("command", "args") if name in argument})
+    """A container of the last build starts."""
+    trial = context.backend.trial({"probe": runnable_image(context)})
+    status = run_container(trial, {name: argument[name] for name in ("command", "args") if name in argument})
     state, body = next(iter((status.get("state") or {}).items()), ("waiting", {}))
     starts = state == "running" or (state == "terminated" and body.get("reason") != "StartError")
     log = trial.kubectl("logs probe").stdout or ""
@@ -173,7 +234,7 @@ def image_run(context: ScenarioContext, argument: Argument) -> UnmetExpectation 
     return None if fits else shown
 
 
-def _run(trial: Backend, container: Mapping[str, Any]) -> Mapping[str, Any]:
+def run_container(trial: Backend, container: Mapping[str, Any]) -> Mapping[str, Any]:
     """Run a container from the last image and return its status after the startup period."""
     spec = {"restartPolicy": "Never", "containers": [{"name": "probe", "image": "probe", **container}]}
     answer = trial.load_fixture({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "probe"}, "spec": spec})
@@ -182,19 +243,6 @@ def _run(trial: Backend, container: Mapping[str, Any]) -> Mapping[str, Any]:
     trial.run(_STARTUP_NS)
     pod = trial.request("GET", trial.url("Pod", namespace="default", name="probe")).body
     return next(iter(pod["status"].get("containerStatuses") or ()), {})
-
-
-@expectation("image_exec")
-def image_exec(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
-    """Check the result of `kubectl exec` in a container that is kept running regardless of the image's command."""
-    # Replace the image's command with a process that keeps running.
-    held = replace(_runnable_image(context), entrypoint=None, cmd=None, ending=None, fixed=True)
-    trial = context.backend.trial({"probe": held})
-    _run(trial, {})
-    answer = trial.kubectl(shlex.join(["exec", "probe", "--", *argument["command"]]))
-    starts = _NOT_STARTED not in answer.combined_output
-    fits = starts == argument["starts"] and contains_all(answer.combined_output, argument.get("message_contains", []))
-    return None if fits else UnmetExpectation(answer)
 
 
 def _has_finding(context: ScenarioContext, argument: Argument) -> bool:
@@ -211,29 +259,31 @@ def _lint_mismatch(context: ScenarioContext) -> UnmetExpectation:
     return UnmetExpectation(failure_reason("lint_findings", findings=findings))
 
 
-@expectation("lint")
+@expectation("lint", "{rule: JSONArgsRecommended, line: 3}", _LINT, is_symptom=True, is_about_settings=True)
 def lint(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
-    """Check that `docker build --check` reports the given rule."""
+    """`docker build --check` reports this rule for the last build."""
     return None if _has_finding(context, argument) else _lint_mismatch(context)
 
 
-@expectation("no_lint")
+@expectation("no_lint", "{rule: JSONArgsRecommended}", _LINT, is_symptom=True, is_about_settings=True)
 def no_lint(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
-    """Check that `docker build --check` does not report the given rule."""
+    """`docker build --check` does not report this rule for the last build."""
     return _lint_mismatch(context) if _has_finding(context, argument) else None
 
 
-@expectation("not_pulled")
+@expectation("not_pulled", "docker.io/library/unused:latest", TEXT, words=images.not_pulled, is_symptom=True)
 def not_pulled(context: ScenarioContext, argument: str) -> UnmetExpectation | None:
-    """Check that the last build did not resolve the given image. The name may contain shell wildcards."""
+    """The last build did not pull this image. The name may contain shell wildcards."""
     pulled = _last_build(context).plan.pulled
-    images = fnmatch.filter(pulled, argument)
-    return UnmetExpectation(failure_reason("images_pulled", images=tuple(images))) if images else None
+    matches = fnmatch.filter(pulled, argument)
+    return UnmetExpectation(failure_reason("images_pulled", images=tuple(matches))) if matches else None
 
 
-@expectation("layer_bytes")
+@expectation(
+    "layer_bytes", "{at_most: 2000}", fields(at_least=COUNT, at_most=COUNT), words=images.layer_bytes, is_symptom=True
+)
 def layer_bytes(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
-    """Check the total size of the files in the layers that the Dockerfile adds."""
+    """The files in the layers that the Dockerfile adds have this total size."""
     size = _last_successful_build(context).size
     return (
         None
@@ -242,33 +292,16 @@ def layer_bytes(context: ScenarioContext, argument: Argument) -> UnmetExpectatio
     )
 
 
-@expectation("build_cache")
+@expectation(
+    "build_cache",
+    "{reused: [2, 3], rebuilt: [4]}",
+    fields("reused rebuilt", reused=INTEGER_LIST, rebuilt=INTEGER_LIST),
+    is_symptom=True,
+)
 def build_cache(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
-    """Check which steps of the last build were cached, identified by Dockerfile line."""
+    """The last build took these lines of the Dockerfile from the cache, and ran those again."""
     steps = _last_build(context).steps
     reused = sorted({done.layer.step.line for done in steps if done.cached})
     rebuilt = sorted({done.layer.step.line for done in steps if not done.cached})
     fits = {*argument["reused"]} <= {*reused} and {*argument["rebuilt"]} <= {*rebuilt}
     return None if fits else UnmetExpectation(Observed({"reused": reused, "rebuilt": rebuilt}))
-
-
-@expectation("image_reference")
-def image_reference(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
-    """Check how an image reference is parsed."""
-    text = argument["image"]
-    try:
-        parsed = parse_image(text)
-    except ImageReferenceError as error:
-        return (
-            None
-            if "invalid" in argument and contains_all(str(error), argument["invalid"])
-            else UnmetExpectation(failure_reason("input_invalid", error=str(error)))
-        )
-    found = {
-        "repository": parsed.repository,
-        "tag": parsed.tag,
-        "digest": parsed.digest,
-        "pull_policy": default_pull_policy(text),
-    }
-    fits = "invalid" not in argument and all(argument.get(name, value) == value for name, value in found.items())
-    return None if fits else UnmetExpectation(Observed(found))

@@ -24,8 +24,6 @@ from k8scourse.kube.apiserver.users import (
     service_account_of,
 )
 from k8scourse.kube.apiserver.watch import BOOKMARK_PERIOD, Watch
-from k8scourse.kube.autoscaling.horizontal_controller import AUTOSCALERS, HorizontalController
-from k8scourse.kube.autoscaling.metrics_apis import MetricsAPIs
 from k8scourse.kube.images.image import Image
 from k8scourse.kube.kinds.catalog import stored_only
 from k8scourse.kube.kinds.registry import ResourceInfo, UnknownResourceError
@@ -283,24 +281,6 @@ class ClusterBackend:
             self.cluster.set_metric(**entry)
         except ValueError as error:
             raise UndefinedNameError(str(error)) from error
-
-    def autoscale(self, kind: str, namespace: str, name: str) -> None:
-        if kind == "HorizontalPodAutoscaler":
-            controller = HorizontalController(self.cluster.view.component(MetricsAPIs).context)
-            autoscaler = self.cluster.view.informers.get(AUTOSCALERS, name, namespace)
-            if autoscaler is None:
-                raise UndefinedNameError(f"there is no {kind} {name}")
-            controller.load_selectors(namespace)
-            controller.reconcile(autoscaler)
-        else:
-            from k8scourse.kube.addons.keda.scaled_jobs import ScaledJobController
-            from k8scourse.kube.addons.keda.scaled_objects import ScaledObjectController
-
-            operator = self.cluster.view.component(
-                ScaledJobController if kind == "ScaledJob" else ScaledObjectController
-            )
-            operator.poll((namespace, name))
-        self.cluster.control.settle()
 
     def score(self, pod: str, namespace: str, node: str, plugin: str) -> int | None:
         try:

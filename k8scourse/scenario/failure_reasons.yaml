@@ -8,8 +8,6 @@ no_warning_sent: the server sent no warning
 other_events: "there are only other Events:{events:lines}"
 no_event: there is no Event
 scaling_gap: two changes of the replicas were {gap} apart
-no_job_created: no Job was created
-node_unscored: "{plugin} gave {node} no score"
 no_container_status: ["the container `{container}` has no status", "(its Pod is {phase})"]
 connections_differ: "these connections have another result:{connections:lines}"
 routed: a request for {url} is sent to {service}
@@ -24,12 +22,7 @@ no_lint_findings: the linter reports nothing
 image_lacks_file: the image has no `{path}`
 images_pulled: the build pulls {images:values}
 layer_size: the layers that the Dockerfile adds have {size:,} bytes
-input_invalid: "it is invalid: {error}"
 etcd_rejected: ["etcd rejected the request:", "{error}"]
-etcd_leader: member {member} is the leader
-watch_active: the watch is still active
-key_exists: the key `{key}` exists
-key_missing: there is no key `{key}`
 no_leader: there is no leader
 raft_leader: node {node} is the leader
 raft_disagreement: the nodes do not agree on a leader

@@ -1,13 +1,10 @@
-"""Validates a document against the scenario schema (data/scenario.schema.json).
+"""Validates a document against the JSON Schema of scenario files, which is derived from the keywords.
 
 For oneOf and anyOf, jsonschema reports errors from every branch. This module picks the branch that the author most
 likely intended, so that one mistake produces one error.
 """
 
-import json
-from collections.abc import Iterator
-from functools import cache
-from importlib import resources
+from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING, Any
 
 from k8scourse.errors import K8sCourseError
@@ -15,8 +12,24 @@ from k8scourse.host.installation import install_hint
 from k8scourse.kube.addons.addon import names as addon_names
 from k8scourse.kube.machinery.timestamps import parse_time
 from k8scourse.scenario import schema_messages
+from k8scourse.scenario.cluster_schema import CLUSTER
 from k8scourse.scenario.diagnostics import Violation, closest_match
+from k8scourse.scenario.keywords import Keyword
 from k8scourse.scenario.model import Path
+from k8scourse.scenario.schemas import (
+    DURATION,
+    FLAG,
+    OBJECT,
+    TEXT,
+    Schema,
+    choice,
+    either,
+    fields,
+    list_of,
+    mapping_of,
+    matching,
+    one_field_of,
+)
 
 if TYPE_CHECKING:
     from jsonschema import Draft202012Validator, ValidationError
@@ -26,22 +39,53 @@ class MissingJsonschemaError(K8sCourseError, ImportError):
     """Raised if the jsonschema package is not installed."""
 
 
-@cache
 def schema() -> dict[str, Any]:
-    """Return the scenario JSON Schema (draft 2020-12), with all addon names allowed in ``needs``."""
-    text = resources.files("k8scourse.scenario").joinpath("data/scenario.schema.json").read_text("utf-8")
-    rules = json.loads(text)
-    parts = rules["$defs"]["scenario"]["properties"]["needs"]["items"]
-    parts["enum"] = sorted({*parts["enum"], *addon_names()})
-    return rules
+    """Return the JSON Schema (draft 2020-12) of a scenario file, with the keywords that have been declared."""
+    from k8scourse.scenario.vocabulary import KEYWORDS  # Listing tasks needs no keyword.
+
+    keywords = {word: record for word, record in KEYWORDS.items() if not record.is_declared_in("k8scourse.checking")}
+    expectations = list_of({"$ref": "#/$defs/expectation"}, minItems=1)
+    scenario = fields(
+        "id area source expect",
+        "note",
+        id=matching("^[A-Za-z0-9][A-Za-z0-9.-]*$"),
+        area=matching("^[a-z][a-z-]*$"),
+        tier=choice("core", "extra"),
+        checked=FLAG,
+        needs=list_of(choice(*sorted(addon_names())), uniqueItems=True),
+        use=list_of(TEXT, uniqueItems=True),
+        cluster={"$ref": "#/$defs/cluster"},
+        given=list_of(OBJECT),
+        do=list_of({"$ref": "#/$defs/action"}),
+        expect=expectations,
+    )
+    scenarios = list_of({"$ref": "#/$defs/scenario"}, minItems=1)
+    fixtures = mapping_of(fields(cluster={"$ref": "#/$defs/cluster"}, given=list_of(OBJECT)))
+    return {
+        "$schema": "https://json-schema.org/draft/2020-12/schema",
+        "$id": "scenario.schema.json",
+        "description": "A list of scenarios, or a mapping with named fixtures and a list of scenarios",
+        **either(scenarios, fields("scenarios", fixtures=fixtures, scenarios=scenarios)),
+        "$defs": {
+            "scenario": scenario,
+            "cluster": CLUSTER,
+            "object": OBJECT,
+            "duration": DURATION,
+            **step_schemas(keywords, check=expectations),
+        },
+    }
 
 
-@cache
-def _validator() -> Draft202012Validator:
-    return validator(schema())
+def step_schemas(keywords: Mapping[str, Keyword], **other_actions: Schema) -> dict[str, Schema]:
+    """Return the schemas "action" and "expectation", for an entry of `do` and of `expect`."""
+    actions, expectations = {}, {}
+    for word, record in keywords.items():
+        schemas = actions if record.is_action else expectations
+        schemas[word] = {**record.schema, "description": record.meaning}
+    return {"action": one_field_of(**actions, **other_actions), "expectation": one_field_of(**expectations)}
 
 
-def validator(rules: dict[str, Any]) -> Draft202012Validator:
+def validator(rules: Schema) -> Draft202012Validator:
     """Return a validator for *rules*, a JSON Schema that may reference scenario.schema.json."""
     try:
         from jsonschema import Draft202012Validator, FormatChecker
@@ -69,7 +113,7 @@ def violations(document: Any, schema_validator: Draft202012Validator | None = No
     Pass *schema_validator* to use a different schema (see `validator`).
     """
     found: dict[tuple[Path, bool, str], Violation] = {}
-    for error in (schema_validator or _validator()).iter_errors(document):
+    for error in (schema_validator or validator(schema())).iter_errors(document):
         for leaf in _best_branch_errors(error):
             for path, at_key, text in schema_messages.describe(leaf):
                 found.setdefault((path, at_key, text), Violation(path, at_key, text))

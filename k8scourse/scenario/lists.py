@@ -1,16 +1,23 @@
-"""Expectations about collections: counts, names, rejected list requests and kubectl tables."""
+"""Expectations about collections: their size and their names (see docs/keywords.md)."""
 
 import re
-import shlex
 from collections.abc import Mapping
 from typing import Any
 
 from k8scourse.kube.machinery.fieldpath import MISSING
 from k8scourse.scenario import values
 from k8scourse.scenario.context import ScenarioContext
-from k8scourse.scenario.findings import CommandOutput, ObjectCount, Observed
+from k8scourse.scenario.findings import ObjectCount, Observed
 from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, expectation
 from k8scourse.scenario.objects import read_field
+from k8scourse.scenario.schemas import (
+    COUNT,
+    MAPPING,
+    TEXT_LIST,
+    either,
+    fields,
+)
+from k8scourse.scenario.wording import objects as wording
 
 Argument = Mapping[str, Any]
 
@@ -19,8 +26,16 @@ def _name(obj: Mapping[str, Any]) -> str:
     return str(obj.get("metadata", {}).get("name", ""))
 
 
-@expectation("count")
+@expectation(
+    "count",
+    "{kind: Pod, selector: app=web, where: {spec.nodeName: n1}, equals: 2}",
+    fields("kind equals", "apiVersion namespace selector field_selector name_matches", where=MAPPING, equals=COUNT),
+    words=wording.count,
+    is_symptom=True,
+    is_momentary=True,
+)
 def count(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
+    """There are exactly this many such objects."""
     items = context.items(argument)
     found = [obj for obj in items if _matches_filters(context, obj, argument)]
     if len(found) == argument["equals"]:
@@ -39,8 +54,19 @@ def _matches_filters(context: ScenarioContext, obj: Mapping[str, Any], argument:
         raise UndefinedNameError(f"{argument['name_matches']!r} is not a valid regular expression: {error}") from error
 
 
-@expectation("names")
+@expectation(
+    "names",
+    "{kind: Pod, selector: app=web, equals: [a, b]}",
+    either(
+        fields("kind equals", "apiVersion namespace selector field_selector", equals=TEXT_LIST),
+        fields("of equals", equals=TEXT_LIST),
+    ),
+    words=wording.names,
+    is_symptom=True,
+    is_momentary=True,
+)
 def names(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
+    """The objects have exactly these names, in alphabetical order."""
     if "of" in argument:
         body = context.response(argument).body
         items = body.get("items") if isinstance(body, dict) else None
@@ -50,47 +76,3 @@ def names(context: ScenarioContext, argument: Argument) -> UnmetExpectation | No
     else:
         found = sorted(map(_name, context.items(argument)))
     return None if found == argument["equals"] else UnmetExpectation(Observed(found))
-
-
-@expectation("list_rejected")
-def list_rejected(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
-    answer = context.select(argument)
-    if answer.code == 400 and values.contains_all(answer.message, argument["message_contains"]):
-        return None
-    return UnmetExpectation(answer)
-
-
-@expectation("table")
-def table(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
-    words = ["get", context.backend.resource_word(argument["kind"], argument.get("apiVersion"))]
-    if "name" in argument:
-        words.append(argument["name"])
-    if "selector" in argument:
-        words += ["-l", argument["selector"]]
-    words += ["-n", argument.get("namespace", "default")]
-    if argument.get("wide"):
-        words += ["-o", "wide"]
-    answer = context.backend.kubectl(shlex.join(words))
-    header, rows = parse_table(answer.stdout or "")
-    if not answer.ok or not _rows_match(rows, argument["rows"]) or header != argument.get("columns", header):
-        return UnmetExpectation(CommandOutput(answer.exit_code, answer.stdout or "", answer.stderr or ""))
-    return None
-
-
-def parse_table(text: str) -> tuple[list[str], list[list[str]]]:
-    """Parse a kubectl table into its header and rows.
-
-    Each column starts where its header does. A header may contain single spaces (NOMINATED NODE).
-    """
-    lines = text.rstrip("\n").split("\n")
-    starts = [match.start() for match in re.finditer(r"\S+(?: \S+)*", lines[0])]
-    ends = [*starts[1:], None][: len(starts)]
-    table = [[line[a:b].strip() for a, b in zip(starts, ends, strict=True)] for line in lines]
-    return table[0], table[1:]
-
-
-def _rows_match(found: list[list[str]], expected: list[list[str]]) -> bool:
-    return len(found) == len(expected) and all(
-        len(row) == len(want) and all(cell in ("*", got) for got, cell in zip(row, want, strict=True))
-        for row, want in zip(found, expected, strict=True)
-    )

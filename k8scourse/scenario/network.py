@@ -5,21 +5,61 @@ from typing import Any
 
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.failure_reasons import FailureReason, failure_reason
-from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, expectation
+from k8scourse.scenario.keywords import ROUTERS, UndefinedNameError, UnmetExpectation, expectation
+from k8scourse.scenario.schemas import (
+    FLAG,
+    INTEGER,
+    POSITIVE,
+    TEXT,
+    TEXT_LIST,
+    choice,
+    either,
+    fields,
+    list_of,
+    of_type,
+    one_field_of,
+)
 from k8scourse.scenario.values import show
+from k8scourse.scenario.wording import network as wording
 
 Argument = Mapping[str, Any]
+_PROTOCOL = choice("TCP", "UDP", "SCTP")
+_RESOLUTION = either(choice("nxdomain"), one_field_of(cluster_ip_of=TEXT, pod_ips_of=TEXT_LIST, cname=TEXT))
 
 
-@expectation("connect")
+@expectation(
+    "connect",
+    "{from: shop/web, to: shop/db, port: 5432, allowed: true}",
+    fields("from to port allowed", port={**POSITIVE, "maximum": 65535}, protocol=_PROTOCOL, allowed=FLAG),
+    words=wording.connect,
+    depends_on=("NetworkPolicy",),
+)
 def connect(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
+    """The NetworkPolicies allow or deny this connection, even if nothing listens on the port.
+
+    Name a Pod as `NAMESPACE/NAME`, a Service as `svc/NAMESPACE/NAME`, and a node as `node/NAME`. You can also give an
+    IP address.
+    """
     protocol, allowed = argument.get("protocol", "TCP"), argument["allowed"]
     found = context.backend.connect(argument["from"], argument["to"], argument["port"], protocol)
     return None if found.allowed == allowed else UnmetExpectation(found)
 
 
-@expectation("connect_matrix")
+@expectation(
+    "connect_matrix",
+    "{pods: [x/a, x/b], port: 80, denied: [[x/b, x/a]]}",
+    fields(
+        "pods port denied",
+        pods=TEXT_LIST,
+        port=INTEGER,
+        protocol=_PROTOCOL,
+        denied=list_of(list_of(TEXT, minItems=2, maxItems=2)),
+    ),
+    words=wording.connect_matrix,
+    depends_on=("NetworkPolicy",),
+)
 def connect_matrix(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
+    """These connections among the Pods are denied, and all others are allowed."""
     port, protocol = argument["port"], argument.get("protocol", "TCP")
     denied = {(source, target) for source, target in argument["denied"]}
     pairs = [(source, target) for source in argument["pods"] for target in argument["pods"] if source != target]
@@ -36,8 +76,16 @@ def connect_matrix(context: ScenarioContext, argument: Argument) -> UnmetExpecta
     return UnmetExpectation(failure_reason("connections_differ", connections=tuple(wrong))) if wrong else None
 
 
-@expectation("route")
+@expectation(
+    "route",
+    '{url: "http://shop.example/cart", service: cart}',
+    fields("url service", service=of_type("string", "null")),
+    is_symptom=True,
+    is_about_settings=True,
+    depends_on=ROUTERS,
+)
 def route(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
+    """An Ingress sends this URL to this Service."""
     try:
         found = context.backend.route(argument["url"])
     except ValueError as error:
@@ -50,8 +98,18 @@ def route(context: ScenarioContext, argument: Argument) -> UnmetExpectation | No
     )
 
 
-@expectation("dns")
+@expectation(
+    "dns",
+    "{host: web, resolves: {cluster_ip_of: web}}",
+    fields("host resolves", "namespace", resolves=_RESOLUTION),
+    words=wording.dns,
+    is_symptom=True,
+    depends_on=ROUTERS,
+)
 def dns(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
+    """The name resolves like this for a Pod in the `namespace`. The other results are `pod_ips_of`, `cname` and
+    `resolves: nxdomain`.
+    """
     namespace = argument.get("namespace", "default")
     found = context.backend.resolve(namespace, argument["host"])
     desired = argument["resolves"]

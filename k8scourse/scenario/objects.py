@@ -11,9 +11,35 @@ from k8scourse.scenario.comparisons import effective_value, satisfies
 from k8scourse.scenario.context import ScenarioContext, subject_of
 from k8scourse.scenario.failure_reasons import failure_reason
 from k8scourse.scenario.findings import FieldValue, ObjectMissing, ObjectPresent, Observed
-from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, expectation
+from k8scourse.scenario.keywords import AUTOSCALERS, UndefinedNameError, UnmetExpectation, expectation
+from k8scourse.scenario.schemas import (
+    ANYTHING,
+    CONDITION_STATUS,
+    COUNT,
+    DURATION,
+    TEXT,
+    TEXT_OR_TEXTS,
+    TRUE,
+    choice,
+    each,
+    either,
+    fields,
+    list_of,
+)
+from k8scourse.scenario.wording import objects as wording
 
 Argument = Mapping[str, Any]
+_TARGET = fields("kind name", "apiVersion namespace")
+_COMPARISONS = {
+    **each("equals not_equals", ANYTHING),
+    **each("contains matches", TEXT),
+    "one_of": {"type": "array"},
+    **each("includes excludes greater_than", ANYTHING),
+    "absent": TRUE,
+}
+_FIELD = either(fields("kind name path", "apiVersion namespace", **_COMPARISONS), fields("of path", **_COMPARISONS))
+_GAP = fields(at_least=DURATION, at_most=DURATION)
+_REPLICAS = fields("kind name", "apiVersion namespace", equals=COUNT, steps=list_of(COUNT), gap=_GAP)
 
 
 def _not_found(argument: Argument) -> UnmetExpectation:
@@ -29,13 +55,28 @@ def read_field(source: Any, path: str) -> Any:
         raise UndefinedNameError(str(error)) from error
 
 
-@expectation("exists")
+@expectation(
+    "exists",
+    "{kind: Pod, name: web-0}",
+    _TARGET,
+    words=lambda target: f"the {wording.title(target)} exists",
+    is_symptom=True,
+    is_about_settings=True,
+)
 def exists(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
+    """The object exists."""
     return _not_found(argument) if context.find(argument) is None else None
 
 
-@expectation("absent")
+@expectation(
+    "absent",
+    "{kind: Pod, name: web-0}",
+    _TARGET,
+    words=lambda target: f"there is no {wording.title(target)}",
+    is_symptom=True,
+)
 def absent(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
+    """The object does not exist."""
     found = context.find(argument)
     if found is None:
         return None
@@ -43,8 +84,9 @@ def absent(context: ScenarioContext, argument: Argument) -> UnmetExpectation | N
     return UnmetExpectation(ObjectPresent(deleted), subject_of(argument))
 
 
-@expectation("terminating")
+@expectation("terminating", "{kind: Pod, name: web-0}", _TARGET, is_symptom=True)
 def terminating(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
+    """The object has been deleted, but still exists."""
     found = context.find(argument)
     if found is None:
         return _not_found(argument)
@@ -55,8 +97,20 @@ def terminating(context: ScenarioContext, argument: Argument) -> UnmetExpectatio
     )
 
 
-@expectation("field")
+@expectation(
+    "field",
+    "{kind: Pod, name: web, path: spec.nodeName, equals: n1}",
+    {"allOf": [_FIELD, either(*({"required": [name]} for name in _COMPARISONS))]},
+    words=wording.field,
+    is_about_settings=lambda argument: not str(argument.get("path", "")).startswith("status"),
+    is_momentary=True,
+)
 def field(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
+    """The field has this value.
+
+    In place of `equals`, use `not_equals`, `one_of`, `greater_than` or `absent: true`. For a string, there are also
+    `contains` and the regular expression `matches`. For a list, there are `includes` and `excludes`.
+    """
     if "of" in argument:
         source, subject = context.response(argument).body, None
     else:
@@ -93,8 +147,21 @@ def reason_and_message_match(found: Mapping[str, Any], argument: Argument) -> bo
     )
 
 
-@expectation("condition")
+@expectation(
+    "condition",
+    '{kind: Pod, name: web, type: Ready, status: "True"}',
+    fields(
+        "kind name type",
+        "apiVersion namespace",
+        status=CONDITION_STATUS,
+        **each("reason message message_contains", TEXT_OR_TEXTS),
+    ),
+    words=wording.condition,
+    is_symptom=True,
+    is_momentary=True,
+)
 def condition(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
+    """The object has this condition."""
     obj = context.find(argument)
     if obj is None:
         return _not_found(argument)
@@ -108,8 +175,20 @@ def condition(context: ScenarioContext, argument: Argument) -> UnmetExpectation 
     return UnmetExpectation(Observed(shown), subject_of(argument))
 
 
-@expectation("event")
+@expectation(
+    "event",
+    "{kind: Pod, name: web, reason: BackOff, message_contains: pulling}",
+    fields(
+        "reason",
+        "kind apiVersion name namespace",
+        type=choice("Normal", "Warning"),
+        **each("message message_contains", TEXT_OR_TEXTS),
+    ),
+    words=wording.event,
+    is_symptom=True,
+)
 def event(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
+    """There is such an Event."""
     events = context.items({"kind": "Event", "apiVersion": "v1", "namespace": argument.get("namespace", "default")})
     about_it = [item for item in events if _is_about(item.get("involvedObject", {}), argument)]
     if any(_event_matches(item, argument) for item in about_it):
@@ -129,8 +208,17 @@ def _event_matches(item: Mapping[str, Any], argument: Argument) -> bool:
     return ("type" not in argument or item.get("type") == argument["type"]) and reason_and_message_match(item, argument)
 
 
-@expectation("replicas")
+@expectation(
+    "replicas",
+    "{kind: Deployment, name: web, equals: 3}",
+    {"allOf": [_REPLICAS, {"anyOf": [{"required": ["equals"]}, {"required": ["steps"]}]}]},
+    words=wording.replicas,
+    is_symptom=True,
+    is_momentary=True,
+    depends_on=AUTOSCALERS,
+)
 def replicas(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
+    """The workload is scaled to this number, whether or not its Pods are ready."""
     obj = context.find(argument)
     if "equals" in argument:
         if obj is None:

@@ -10,6 +10,16 @@ from k8scourse.scenario.failure_reasons import failure_reason
 from k8scourse.scenario.findings import ContainerStatus, ObjectMissing, Observed, PodBound, PodUnbound
 from k8scourse.scenario.keywords import UnmetExpectation, expectation
 from k8scourse.scenario.objects import condition_of, reason_and_message_match
+from k8scourse.scenario.schemas import (
+    COUNT,
+    INTEGER,
+    TEXT_LIST,
+    TEXT_OR_TEXTS,
+    choice,
+    each,
+    fields,
+)
+from k8scourse.scenario.wording import images, objects
 
 Argument = Mapping[str, Any]
 State = tuple[str, Mapping[str, Any]]
@@ -25,8 +35,16 @@ def _pod_not_found(argument: Argument) -> UnmetExpectation:
     return UnmetExpectation(ObjectMissing("Pod", argument["pod"]), pod_subject_of(argument))
 
 
-@expectation("scheduled")
+@expectation(
+    "scheduled",
+    "{pod: p, node: [n1, n2]}",
+    fields("pod", "namespace", node=TEXT_OR_TEXTS),
+    words=objects.scheduled,
+    is_symptom=True,
+    is_about_settings=True,
+)
 def scheduled(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
+    """The Pod is on one of these nodes."""
     pod = find_pod(context, argument)
     if pod is None:
         return _pod_not_found(argument)
@@ -38,8 +56,16 @@ def scheduled(context: ScenarioContext, argument: Argument) -> UnmetExpectation 
     return UnmetExpectation(PodBound(node), pod_subject_of(argument))
 
 
-@expectation("unschedulable")
+@expectation(
+    "unschedulable",
+    "{pod: p, message_contains: untolerated taint}",
+    fields("pod", "namespace", **each("reason message message_contains message_not_contains", TEXT_OR_TEXTS)),
+    words=objects.unschedulable,
+    is_symptom=True,
+    is_about_settings=True,
+)
 def unschedulable(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
+    """The scheduler finds no node for the Pod."""
     pod = find_pod(context, argument)
     if pod is None:
         return _pod_not_found(argument)
@@ -57,8 +83,23 @@ def unschedulable(context: ScenarioContext, argument: Argument) -> UnmetExpectat
     return None if fits else UnmetExpectation(PodUnbound(condition_of(pod, "PodScheduled")), pod_subject_of(argument))
 
 
-@expectation("container")
+@expectation(
+    "container",
+    "{pod: p, container: app, state: waiting, reason: ImagePullBackOff}",
+    fields(
+        "pod container",
+        "namespace",
+        state=choice("waiting", "running", "terminated"),
+        **each("reason message_contains", TEXT_OR_TEXTS),
+        exit_code=INTEGER,
+        restarts=COUNT,
+        argv=TEXT_LIST,
+    ),
+    words=images.container,
+    is_symptom=True,
+)
 def container(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
+    """The container is in this state, or its last run ended in it."""
     pod = find_pod(context, argument)
     if pod is None:
         return _pod_not_found(argument)

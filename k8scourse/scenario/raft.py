@@ -1,182 +1,129 @@
-"""White-box actions and expectations that drive a Raft group step by step (see tests/conformance/README.md)."""
+"""Actions and expectations that drive a Raft group step by step (see docs/keywords.md)."""
 
-from collections.abc import Callable, Iterable, Mapping
+from collections.abc import Callable, Mapping
 from typing import Any
 
-from k8scourse.kube.etcd.raft import quorum
-from k8scourse.kube.etcd.raft.config import Options
-from k8scourse.kube.etcd.raft.core import Raft
-from k8scourse.kube.etcd.raft.describe import parse_changes
-from k8scourse.kube.etcd.raft.group import Disk, Member
+from k8scourse.kube.etcd.raft.group import Member
 from k8scourse.kube.etcd.raft.invariants import CheckedGroup
 from k8scourse.kube.etcd.raft.types import (
-    AUTO,
     CANDIDATE,
     FOLLOWER,
-    JOINT_EXPLICIT,
-    JOINT_IMPLICIT,
     LEADER,
     PRE_CANDIDATE,
-    ConfChange,
     ConfState,
-    Message,
 )
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.failure_reasons import FailureReason, failure_reason
 from k8scourse.scenario.findings import Observed, RaftCommits
 from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, action, expectation
+from k8scourse.scenario.schemas import (
+    COUNT,
+    INTEGER,
+    INTEGER_LIST,
+    TEXT,
+    TEXT_LIST,
+    TRUE,
+    choice,
+    each,
+    either,
+    fields,
+    list_of,
+)
 from k8scourse.scenario.values import as_list
+from k8scourse.scenario.wording import etcd as wording
 
 Argument = Mapping[str, Any]
 
 _ROLES = {FOLLOWER: "follower", PRE_CANDIDATE: "pre_candidate", CANDIDATE: "candidate", LEADER: "leader"}
-_JOINT = {"auto": AUTO, "implicit": JOINT_IMPLICIT, "explicit": JOINT_EXPLICIT}
+NODES = either(INTEGER, INTEGER_LIST)
+_ROLE = choice(*_ROLES.values(), "down")
+_TERM = fields("node", "same_as above", node=INTEGER, equals=COUNT, at_least=COUNT)
 
 
-def _group(context: ScenarioContext) -> CheckedGroup:
+def group_of(context: ScenarioContext) -> CheckedGroup:
     group = context.backend.raft
     if group is None:
         raise UndefinedNameError("there is no Raft group; define its nodes in cluster.raft")
     return group
 
 
-def _member(context: ScenarioContext, node: int) -> Member:
-    members = _group(context).members
+def member_of(context: ScenarioContext, node: int) -> Member:
+    members = group_of(context).members
     if node not in members:
         raise UndefinedNameError(f"unknown node {node}; the nodes are {', '.join(map(str, members))}")
     return members[node]
 
 
-def _saved_values(context: ScenarioContext, kind: str) -> dict[str, Any]:
+def saved_values(context: ScenarioContext, kind: str) -> dict[str, Any]:
     return context.found.setdefault(f"raft.{kind}", {})
 
 
 # Actions
 
 
-@action("raft.campaign")
+@action("raft.campaign", "1", INTEGER)
 def campaign(context: ScenarioContext, argument: int) -> None:
-    _group(context).campaign(_member(context, argument).id)
+    """Makes the election timer of this Raft node fire."""
+    group_of(context).campaign(member_of(context, argument).id)
 
 
-@action("raft.settle")
+@action("raft.settle", "true", TRUE)
 def settle(context: ScenarioContext, _: Any) -> None:
-    _group(context).settle()
+    """Delivers Raft messages until none is left, without a tick."""
+    group_of(context).settle()
 
 
-@action("raft.tick")
-def tick(context: ScenarioContext, argument: Argument) -> None:
-    """Tick only the specified nodes, without delivering the messages that they send."""
-    for _ in range(argument["count"]):
-        for node in as_list(argument["node"]):
-            _group(context).tick(_member(context, node).id)
-
-
-@action("raft.run_ticks")
+@action("raft.run_ticks", "30", COUNT)
 def run_ticks(context: ScenarioContext, argument: int) -> None:
-    _group(context).run_ticks(argument)
+    """Lets every running Raft node tick this many times, and delivers the messages after each tick."""
+    group_of(context).run_ticks(argument)
 
 
-@action("raft.partition")
+@action("raft.partition", "[[1, 2], [3]]", list_of(INTEGER_LIST))
 def partition(context: ScenarioContext, argument: list[list[int]]) -> None:
-    _group(context).partition(argument)
+    """Lets messages pass only inside each group of Raft nodes."""
+    group_of(context).partition(argument)
 
 
-@action("raft.cut")
-def cut(context: ScenarioContext, argument: Argument) -> None:
-    _group(context).cut(argument["from"], argument["to"])
-
-
-@action("raft.heal")
+@action("raft.heal", "true", TRUE)
 def heal(context: ScenarioContext, _: Any) -> None:
-    _group(context).heal()
+    """Ends every partition."""
+    group_of(context).heal()
 
 
-@action("raft.crash")
+@action("raft.crash", "[2, 3]", NODES)
 def crash(context: ScenarioContext, argument: Any) -> None:
+    """Stops these Raft nodes. They keep their term, vote and log."""
     for node in as_list(argument):
-        _group(context).crash(_member(context, node).id)
+        group_of(context).crash(member_of(context, node).id)
 
 
-@action("raft.restart")
-def restart(context: ScenarioContext, argument: Any) -> None:
-    for node in as_list(argument):
-        _group(context).restart(_member(context, node).id)
-
-
-@action("raft.spawn")
-def spawn(context: ScenarioContext, argument: int) -> None:
-    """Add an empty node with the initial configuration."""
-    if argument in _group(context).members:
-        raise UndefinedNameError(f"node {argument} already exists")
-    _group(context).add_member(argument)
-
-
-@action("raft.propose")
+@action("raft.propose", "{node: 1, value: a}", fields("node value", node=INTEGER))
 def propose(context: ScenarioContext, argument: Argument) -> None:
-    accepted = _group(context).propose(_member(context, argument["node"]).id, argument["value"])
-    _saved_values(context, "proposals")[argument["value"]] = "accepted" if accepted else "dropped"
-
-
-@action("raft.drop")
-def drop(context: ScenarioContext, argument: Argument) -> None:
-    _group(context).drop(argument.get("from"), argument.get("to"))
-
-
-@action("raft.deliver")
-def deliver(context: ScenarioContext, argument: Argument) -> None:
-    _group(context).deliver(argument.get("from"), argument.get("to"))
-
-
-@action("raft.transfer")
-def transfer(context: ScenarioContext, argument: Argument) -> None:
-    _group(context).transfer(_member(context, argument["node"]).id, argument["to"])
-
-
-@action("raft.read")
-def read(context: ScenarioContext, argument: Argument) -> None:
-    """Start a linearizable read at a node. It may be served immediately, later or never."""
-    _group(context).read(_member(context, argument["node"]).id, argument["as"])
-    _saved_values(context, "reads")[argument["as"]] = argument["node"]
-
-
-@action("raft.conf_change")
-def conf_change(context: ScenarioContext, argument: Argument) -> None:
-    change = ConfChange(parse_changes(" ".join(argument["changes"])), _JOINT[argument.get("joint", "auto")])
-    _group(context).propose_conf_change(_member(context, argument["node"]).id, change)
-
-
-@action("raft.compact")
-def compact(context: ScenarioContext, argument: int) -> None:
-    """Compact a node's applied log into a snapshot."""
-    _group(context).compact(_member(context, argument).id)
-
-
-@action("raft.mark")
-def mark(context: ScenarioContext, argument: Argument) -> None:
-    """Save a node's current term under a name."""
-    _saved_values(context, "marks")[argument["as"]] = _term(_member(context, argument["node"]))
+    """Sends a write to this Raft node."""
+    accepted = group_of(context).propose(member_of(context, argument["node"]).id, argument["value"])
+    saved_values(context, "proposals")[argument["value"]] = "accepted" if accepted else "dropped"
 
 
 # Expectations
 
 
-def _term(member: Member) -> int:
+def term_of(member: Member) -> int:
     return member.raft.term if member.node is not None else member.storage.hard_state.term
 
 
-def _check_nodes(
+def check_nodes(
     context: ScenarioContext, nodes: Any, expected: Any, getter: Callable[[Member], Any]
 ) -> UnmetExpectation | None:
     """Check that a value extracted from each of *nodes* equals the expected value."""
-    found = {node: getter(_member(context, node)) for node in as_list(nodes)}
+    found = {node: getter(member_of(context, node)) for node in as_list(nodes)}
     return None if all(value == expected for value in found.values()) else UnmetExpectation(Observed(found))
 
 
-@expectation("raft.leader")
+@expectation("raft.leader", "1", either(INTEGER, INTEGER_LIST, choice("none")), is_symptom=True)
 def leader(context: ScenarioContext, argument: Any) -> UnmetExpectation | None:
-    """Check which running node is the leader with the highest term."""
-    found = _group(context).leader
+    """This Raft node is the running leader with the highest term. It also accepts a list of nodes, or `none`."""
+    found = group_of(context).leader
     holds = not found if argument == "none" else found in as_list(argument)
     if holds:
         return None
@@ -187,7 +134,7 @@ def leader(context: ScenarioContext, argument: Any) -> UnmetExpectation | None:
 
 def _connectivity(context: ScenarioContext) -> FailureReason | None:
     """Return which nodes are down or cut off, or None if all can reach each other."""
-    group = _group(context)
+    group = group_of(context)
     running = [node for node, member in group.members.items() if member.node is not None]
     total = len(group.members)
     majority = total // 2 + 1
@@ -201,12 +148,12 @@ def _connectivity(context: ScenarioContext) -> FailureReason | None:
     return None
 
 
-@expectation("raft.agree")
+@expectation("raft.agree", "[1, 2]", INTEGER_LIST, is_symptom=True)
 def agree(context: ScenarioContext, argument: list[int]) -> UnmetExpectation | None:
-    """Check that the nodes agree on the term and the leader."""
+    """These Raft nodes agree on the term and the leader."""
     views = {}
     for node in argument:
-        member = _member(context, node)
+        member = member_of(context, node)
         views[node] = (member.raft.term, member.raft.lead) if member.node is not None else None
     known = set(views.values())
     if len(known) == 1 and all(view is not None and view[1] for view in known):
@@ -222,9 +169,15 @@ def _view_of(node: int, view: tuple[int, int] | None) -> FailureReason:
     return failure_reason("raft_view", node=node, leader=leader or "nobody", term=term)
 
 
-@expectation("raft.role")
+@expectation(
+    "raft.role",
+    "{node: 1, equals: [candidate, pre_candidate]}",
+    fields("node equals", node=INTEGER, equals=either(_ROLE, list_of(_ROLE))),
+    is_symptom=True,
+)
 def role(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
-    member = _member(context, argument["node"])
+    """The Raft node has one of these roles. The others are `follower`, `leader` and `down`."""
+    member = member_of(context, argument["node"])
     found = _ROLES[member.raft.role] if member.node is not None else "down"
     if found in as_list(argument["equals"]):
         return None
@@ -233,38 +186,48 @@ def role(context: ScenarioContext, argument: Argument) -> UnmetExpectation | Non
     return UnmetExpectation(failure_reason("raft_role", node=member.id, role=found))
 
 
-@expectation("raft.term")
+@expectation(
+    "raft.term", "{node: 1, equals: 2}", {"allOf": [_TERM, {"minProperties": 2, "maxProperties": 2}]}, is_symptom=True
+)
 def term(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
-    found = _term(_member(context, argument["node"]))
+    """The Raft node is in this term. `at_least` sets only a lower bound."""
+    found = term_of(member_of(context, argument["node"]))
     if "equals" in argument:
         holds = found == argument["equals"]
     elif "at_least" in argument:
         holds = found >= argument["at_least"]
     else:
         name = argument.get("same_as") or argument["above"]
-        marks = _saved_values(context, "marks")
+        marks = saved_values(context, "marks")
         if name not in marks:
             raise UndefinedNameError(f"no term is marked as {name}")
         holds = found == marks[name] if "same_as" in argument else found > marks[name]
     return None if holds else UnmetExpectation(failure_reason("raft_term", node=argument["node"], term=found))
 
 
-@expectation("raft.committed")
+@expectation(
+    "raft.committed",
+    "{node: [1, 2], values: [a, b]}",
+    fields("node values", node=NODES, values=TEXT_LIST),
+    words=wording.committed,
+    is_symptom=True,
+)
 def committed(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
-    """Check the client values that the nodes have applied, in order."""
-    found = {node: _member(context, node).values for node in as_list(argument["node"])}
+    """These Raft nodes have applied exactly these values, in this order."""
+    found = {node: member_of(context, node).values for node in as_list(argument["node"])}
     if all(values == argument["values"] for values in found.values()):
         return None
-    group = _group(context)
-    logged = _log_values(group.members[group.leader]) if group.leader else ()
+    group = group_of(context)
+    logged = values_in_log(group.members[group.leader]) if group.leader else ()
     lacking = tuple(value for value in argument["values"] if value not in logged)
     running = sum(member.node is not None for member in group.members.values())
     return UnmetExpectation(RaftCommits(found, group.leader or 0, lacking, running, len(group.members)))
 
 
-@expectation("raft.not_committed")
+@expectation("raft.not_committed", "x", TEXT, words=wording.not_committed, is_symptom=True)
 def not_committed(context: ScenarioContext, argument: str) -> UnmetExpectation | None:
-    having = [member.id for member in _group(context).members.values() if argument in member.values]
+    """No Raft node has applied this value."""
+    having = [member.id for member in group_of(context).members.values() if argument in member.values]
     return UnmetExpectation(Observed(having, "applied by ")) if having else None
 
 
@@ -274,22 +237,17 @@ def _log(member: Member) -> list[tuple[int, int, Any]]:
     return [(entry.index, entry.term, entry.data) for entry in log.entries(log.first_index, log.last_index + 1)]
 
 
-def _log_values(member: Member) -> list[str]:
+def values_in_log(member: Member) -> list[str]:
     """Return the client values in a node's snapshot and log, in order."""
     before = member.storage.snapshot.data or ()
     return [*before, *(data for _, _, data in _log(member) if isinstance(data, str))]
 
 
-@expectation("raft.log_values")
-def log_values(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
-    return _check_nodes(context, argument["node"], argument["values"], _log_values)
-
-
-@expectation("raft.same_log")
+@expectation("raft.same_log", "[1, 2, 3]", INTEGER_LIST, words=wording.same_log, is_symptom=True)
 def same_log(context: ScenarioContext, argument: list[int]) -> UnmetExpectation | None:
-    """Check that the nodes' logs have the same last index and agree on all shared entries."""
-    logs = {node: _log(_member(context, node)) for node in argument}
-    ends = {_last_index(_member(context, node)) for node in argument}
+    """The logs of these Raft nodes end at the same index, and agree on all entries that they share."""
+    logs = {node: _log(member_of(context, node)) for node in argument}
+    ends = {_last_index(member_of(context, node)) for node in argument}
     by_place: dict[int, set[Any]] = {}
     for log in logs.values():
         for index, *rest in log:
@@ -303,90 +261,17 @@ def _last_index(member: Member) -> int:
     return (member.raft.log if member.node is not None else member.storage).last_index
 
 
-@expectation("raft.proposal")
-def proposal(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
-    outcomes = _saved_values(context, "proposals")
-    if argument["value"] not in outcomes:
-        raise UndefinedNameError(f"{argument['value']} was never proposed")
-    found = outcomes[argument["value"]]
-    return None if found == argument["outcome"] else UnmetExpectation(Observed(found))
-
-
-@expectation("raft.read_result")
-def read_result(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
-    reads = _saved_values(context, "reads")
-    if argument["of"] not in reads:
-        raise UndefinedNameError(f"no read is named {argument['of']}")
-    seen = _member(context, reads[argument["of"]]).reads.get(argument["of"])
-    if (seen is not None) != argument["served"]:
-        return UnmetExpectation(Observed({"served": seen is not None, "sees": list(seen or ())}))
-    if "sees" in argument and list(seen or ()) != argument["sees"]:
-        return UnmetExpectation(Observed({"sees": list(seen or ())}))
-    return None
-
-
-@expectation("raft.config")
+@expectation(
+    "raft.config",
+    "{node: [1, 2], voters: [1, 2, 3], learners: []}",
+    fields("node voters learners", node=NODES, **each("voters learners joint_with", INTEGER_LIST)),
+    is_symptom=True,
+)
 def config(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
-    """Check the nodes' current membership configuration."""
+    """These Raft nodes have this membership."""
     expected = {name: sorted(argument.get(name, ())) for name in ("voters", "learners", "joint_with")}
-    return _check_nodes(context, argument["node"], expected, lambda member: _membership(member.conf_state))
+    return check_nodes(context, argument["node"], expected, lambda member: _membership(member.conf_state))
 
 
 def _membership(state: ConfState) -> dict[str, list[int]]:
     return {"voters": [*state.voters], "learners": [*state.learners], "joint_with": [*state.voters_outgoing]}
-
-
-@expectation("raft.rejected_appends")
-def rejected_appends(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
-    found = _member(context, argument["node"]).refused
-    return None if found <= argument["at_most"] else UnmetExpectation(Observed(found))
-
-
-# Expectations that need no Raft group
-
-
-def _by_node(given: Mapping[str, Any]) -> dict[int, Any]:
-    return {int(node): value for node, value in given.items()}
-
-
-def _equals(found: Any, argument: Argument) -> UnmetExpectation | None:
-    return None if found == argument["equals"] else UnmetExpectation(Observed(found))
-
-
-@expectation("raft.commit_index")
-def commit_index(_: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
-    """Check the highest index acknowledged by a quorum (both quorums in a joint configuration)."""
-    groups = (argument["voters"], argument.get("joint_with") or ())
-    return _equals(quorum.joint_committed_index(*groups, _by_node(argument["acked"])), argument)
-
-
-@expectation("raft.vote_result")
-def vote_result(_: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
-    groups = (argument["voters"], argument.get("joint_with") or ())
-    found = quorum.joint_vote_result(*groups, _by_node(argument["votes"]))
-    return _equals(found.removeprefix("Vote").lower(), argument)
-
-
-def _raft(id_: int, voters: Iterable[int], disk: Disk) -> Raft:
-    return Raft(Options(id=id_), disk.write(ConfState(tuple(voters))))
-
-
-@expectation("raft.leader_commit")
-def leader_commit(_: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
-    """Check a leader's commit index, given its term and each voter's match index."""
-    voters = range(1, len(argument["match"]) + 1)
-    raft = _raft(1, voters, Disk(argument["term"], terms=tuple(argument["log"])))
-    for voter, match in zip(voters, argument["match"], strict=True):
-        raft.progress[voter].match = match
-    raft.maybe_commit()
-    return _equals(raft.log.committed, argument)
-
-
-@expectation("raft.grants_vote")
-def grants_vote(_: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
-    """Check whether a voter grants its vote to node 1."""
-    voter = 3
-    raft = _raft(voter, (1, 2, voter), Disk(argument["term"], argument["voted"] or 0, tuple(argument["log"])))
-    candidate = (argument["last_term"], argument["last_index"])
-    raft.step(Message("MsgVote", voter, 1, argument["for_term"], *candidate))
-    return _equals(any(not answer.reject for answer in raft.after_append), argument)

@@ -4,9 +4,9 @@ from collections.abc import Iterator
 from typing import Any
 
 from k8scourse.scenario.diagnostics import suggest
-from k8scourse.scenario.keywords import UndefinedNameError
+from k8scourse.scenario.keywords import UndefinedNameError, keyword_of
 from k8scourse.scenario.model import Fixture, LocatedValue, Scenario, only_item
-from k8scourse.scenario.vocabulary import ACTIONS, EXPECTATIONS
+from k8scourse.scenario.vocabulary import KEYWORDS
 
 
 def _fixtures(scenario: Scenario) -> Iterator[Fixture]:
@@ -31,20 +31,9 @@ def merged_config(scenario: Scenario) -> dict[str, Any]:
     config.update(scenario.config)
     if scenario.needs:
         config["addons"] = list(scenario.needs)
-    if any("autoscaling.sync" in located.value for located in scenario.do):
-        config["flags"] = _disable_controllers(config.get("flags") or {})
+    for located in scenario.do:
+        config = keyword_of(located.value).configure(config)
     return config
-
-
-def _disable_controllers(flags: dict[str, Any]) -> dict[str, Any]:
-    """Return flags that disable the workload and HPA controllers, so that only `autoscaling.sync` reconciles.
-
-    Controllers deployed as workloads do not run either, because their pods are never created.
-    """
-    program = "kube-controller-manager"
-    named = ("deployment", "replicaset", "replicationcontroller", "statefulset", "job", "horizontal-pod-autoscaler")
-    switched_off = ",".join(f"-{name}-controller" for name in named)
-    return {**flags, program: {**flags.get(program, {}), "controllers": f"*,{switched_off}"}}
 
 
 def merged_given(scenario: Scenario) -> list[LocatedValue]:
@@ -65,14 +54,14 @@ def may_fail(scenario: Scenario, index: int) -> bool:
     options = argument if isinstance(argument, dict) else {}
     if options.get("may_fail") is True:
         return True
-    own_name, is_last = options.get("as"), ACTIONS[name].has_response
+    own_name, is_last = options.get("as"), KEYWORDS[name].has_response
     for later in scenario.do[index + 1 :]:
         later_name, later_argument = only_item(later.value)
         if later_name == "check":
             if any(_checks_response(item, own_name, is_last=is_last) for item in later_argument):
                 return True
             continue
-        if ACTIONS[later_name].has_response:
+        if KEYWORDS[later_name].has_response:
             is_last = False
         if isinstance(later_argument, dict) and own_name is not None and later_argument.get("as") == own_name:
             own_name = None
@@ -84,4 +73,4 @@ def _checks_response(expectation: dict[str, Any], own_name: str | None, *, is_la
     name, argument = only_item(expectation)
     if isinstance(argument, dict) and "of" in argument:
         return own_name is not None and argument["of"] == own_name
-    return is_last and EXPECTATIONS[name].checks_response
+    return is_last and KEYWORDS[name].checks_response

@@ -16,7 +16,7 @@ from k8scourse.scenario.model import LocatedValue, Path, Scenario, only_item, sh
 from k8scourse.scenario.outcome import Failure, FailureKind, ScenarioResult
 from k8scourse.scenario.response import ActionResponse
 from k8scourse.scenario.rules import may_fail, merged_config, merged_given
-from k8scourse.scenario.vocabulary import ACTIONS, EXPECTATIONS
+from k8scourse.scenario.vocabulary import KEYWORDS
 from k8scourse.simulation.engine import StepLimitError
 from k8scourse.simulation.journal import Reason
 
@@ -125,9 +125,9 @@ class ScenarioRun:
             raise _Stop("refused", located.path, FailedAction(name, argument, answered=True), answer)
 
     def _act(self, name: str, argument: Any) -> ActionResponse | None:
-        context, word = self._context, ACTIONS[name]
+        context, word = self._context, KEYWORDS[name]
         filled = context.expand_placeholders(argument) if word.fills else argument
-        answer = word.act(context, filled)
+        answer = word.handler(context, filled)
         context.backend.settle()
         if answer is None:
             return None
@@ -153,7 +153,7 @@ class ScenarioRun:
                 yield replace(failure, about=miss.about, command=miss.command)
 
     def _evaluate(self, name: str, argument: Any) -> UnmetExpectation | None:
-        return EXPECTATIONS[name].evaluate(self._context, self._context.expand_placeholders(argument))
+        return KEYWORDS[name].handler(self._context, self._context.expand_placeholders(argument))
 
     def _explain(self, miss: UnmetExpectation) -> str:
         if miss.about is None:

@@ -1,38 +1,18 @@
-"""Imports all modules that register scenario actions and expectations."""
+"""Importing this module declares the keywords that need only a cluster (see `keywords.py`)."""
 
-from k8scourse.scenario import (
-    answers,
-    authorization,
-    autoscaling,
-    building,
-    etcd,
-    kubelet,
-    lists,
-    network,
-    objects,
-    pods,
-    raft,
-    scheduler,
-    writes,
-)
-from k8scourse.scenario import time_formats as texts
-from k8scourse.scenario.keywords import ACTIONS, EXPECTATIONS
+from k8scourse.scenario import answers, authorization, building, etcd, lists, network, objects, pods, raft, writes
+from k8scourse.scenario.keywords import KEYWORDS
 
-MODULES = (
-    answers,
-    authorization,
-    autoscaling,
-    building,
-    etcd,
-    kubelet,
-    lists,
-    network,
-    objects,
-    pods,
-    raft,
-    scheduler,
-    texts,
-    writes,
-)
-
-__all__ = ["ACTIONS", "EXPECTATIONS", "MODULES"]
+__all__ = [
+    "KEYWORDS",
+    "answers",
+    "authorization",
+    "building",
+    "etcd",
+    "lists",
+    "network",
+    "objects",
+    "pods",
+    "raft",
+    "writes",
+]

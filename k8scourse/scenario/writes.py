@@ -1,13 +1,26 @@
-"""Actions that modify objects, run kubectl, send requests or advance time (see docs/keywords.md)."""
+"""Actions that modify objects, run kubectl, send requests, set metrics or advance time (see docs/keywords.md)."""
 
 import json
 import re
 from collections.abc import Mapping
 from typing import Any
 
+from k8scourse.scenario.cluster_schema import METRIC
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.keywords import action
 from k8scourse.scenario.response import ActionResponse
+from k8scourse.scenario.schemas import (
+    DURATION,
+    FLAG,
+    OBJECT,
+    TEXT,
+    TEXT_LIST,
+    choice,
+    each,
+    either,
+    fields,
+    of_type,
+)
 from k8scourse.scenario.values import nanoseconds
 
 Argument = Mapping[str, Any]
@@ -19,6 +32,8 @@ _PATCH_TYPES = {
 }
 _UNPRINTABLE = re.compile("[\x7f-\x9f\ufeff\ufffe\uffff]")
 _NANOSECONDS = 1_000_000_000
+_MANIFEST = either(TEXT, OBJECT, fields("object", "flags user", object=either(TEXT, OBJECT), groups=TEXT_LIST))
+_BODY = of_type("object", "array")
 
 
 def _identity(argument: Argument) -> dict[str, Any]:
@@ -34,18 +49,30 @@ def as_text(value: Any) -> str:
     return _UNPRINTABLE.sub(lambda match: f"\\u{ord(match[0]):04x}", text)
 
 
-def _file_command(verb: str) -> None:
-    @action(verb, has_response=True)
-    def act(context: ScenarioContext, argument: str | Argument) -> ActionResponse:
-        wrapped: Argument = {"object": argument}
-        if not isinstance(argument, str) and "object" in argument and "kind" not in argument:
-            wrapped = argument
-        command = f"{verb} -f - {wrapped.get('flags', '')}".strip()
-        return context.backend.kubectl(command, stdin=as_text(wrapped["object"]), **_identity(wrapped))
+def _send_manifest(context: ScenarioContext, verb: str, argument: str | Argument) -> ActionResponse:
+    wrapped: Argument = {"object": argument}
+    if not isinstance(argument, str) and "object" in argument and "kind" not in argument:
+        wrapped = argument
+    command = f"{verb} -f - {wrapped.get('flags', '')}".strip()
+    return context.backend.kubectl(command, stdin=as_text(wrapped["object"]), **_identity(wrapped))
 
 
-for _verb in ("apply", "create", "replace"):
-    _file_command(_verb)
+@action("apply", "{apiVersion: v1, kind: ConfigMap, metadata: {name: c}}", _MANIFEST, has_response=True)
+def apply(context: ScenarioContext, argument: str | Argument) -> ActionResponse:
+    """Applies this object, or a text of YAML. `{object: OBJECT, flags: FLAGS, user: NAME}` adds options."""
+    return _send_manifest(context, "apply", argument)
+
+
+@action("create", "{apiVersion: v1, kind: ConfigMap, metadata: {name: c}}", _MANIFEST, has_response=True)
+def create(context: ScenarioContext, argument: str | Argument) -> ActionResponse:
+    """Creates this object. It has the options of `apply`."""
+    return _send_manifest(context, "create", argument)
+
+
+@action("replace", "{apiVersion: v1, kind: ConfigMap, metadata: {name: c}}", _MANIFEST, has_response=True)
+def replace(context: ScenarioContext, argument: str | Argument) -> ActionResponse:
+    """Replaces this object. It has the options of `apply`."""
+    return _send_manifest(context, "replace", argument)
 
 
 def _url(context: ScenarioContext, argument: Argument) -> str:
@@ -58,17 +85,34 @@ def _url(context: ScenarioContext, argument: Argument) -> str:
     )
 
 
-@action("patch", has_response=True)
+@action(
+    "patch",
+    "{kind: Deployment, name: web, patch: {spec: {replicas: 3}}}",
+    fields(
+        "kind name patch",
+        "apiVersion namespace subresource user",
+        type=choice(*_PATCH_TYPES),
+        patch=_BODY,
+        groups=TEXT_LIST,
+    ),
+    has_response=True,
+)
 def patch(context: ScenarioContext, argument: Argument) -> ActionResponse:
+    """Patches an object. `type` is `strategic` by default, and may be `merge` or `json`."""
     content_type = _PATCH_TYPES[argument.get("type", "strategic")]
     return context.backend.request(
         "PATCH", _url(context, argument), body=argument["patch"], content_type=content_type, **_identity(argument)
     )
 
 
-@action("delete", has_response=True)
+@action(
+    "delete",
+    "{kind: Pod, name: p, propagation: Foreground}",
+    fields("kind name", "apiVersion namespace propagation uid user", grace_period=DURATION, groups=TEXT_LIST),
+    has_response=True,
+)
 def delete(context: ScenarioContext, argument: Argument) -> ActionResponse:
-    """Send a raw DELETE with only the options that the scenario specifies."""
+    """Sends a DELETE request with only these options, and does not wait for the object to be gone."""
     options: dict[str, Any] = {}
     if "propagation" in argument:
         options["propagationPolicy"] = argument["propagation"]
@@ -80,20 +124,39 @@ def delete(context: ScenarioContext, argument: Argument) -> ActionResponse:
     return context.backend.request("DELETE", _url(context, argument), body=body, **_identity(argument))
 
 
-@action("kubectl", has_response=True)
+@action(
+    "kubectl",
+    "get pods -o wide",
+    either(TEXT, fields("command", stdin=either(TEXT, OBJECT), may_fail=FLAG)),
+    has_response=True,
+)
 def kubectl(context: ScenarioContext, argument: str | Argument) -> ActionResponse:
+    """Runs kubectl. `{command: COMMAND, may_fail: true}` lets it fail, and `stdin` gives it input."""
     wrapped: Argument = {"command": argument} if isinstance(argument, str) else argument
     stdin = as_text(wrapped["stdin"]) if "stdin" in wrapped else None
     return context.backend.kubectl(wrapped["command"], stdin=stdin)
 
 
-@action("shell", has_response=True, fills=False)
+@action("shell", "kubectl get nodes | wc -l", TEXT, has_response=True, fills=False)
 def shell(context: ScenarioContext, script: str) -> ActionResponse:
+    """Runs a script in the simulated shell."""
     return context.backend.shell(script)
 
 
-@action("request", has_response=True)
+@action(
+    "request",
+    "{method: GET, url: /api/v1/pods, user: ann, as: r}",
+    fields(
+        "method url",
+        "content_type user as",
+        method=choice("GET", "POST", "PUT", "PATCH", "DELETE"),
+        body=_BODY,
+        groups=TEXT_LIST,
+    ),
+    has_response=True,
+)
 def request(context: ScenarioContext, argument: Argument) -> ActionResponse:
+    """Sends a request to the API server. `as` names the response."""
     return context.backend.request(
         argument["method"],
         argument["url"],
@@ -103,12 +166,27 @@ def request(context: ScenarioContext, argument: Argument) -> ActionResponse:
     )
 
 
-@action("watch")
+@action(
+    "watch",
+    '{url: "/api/v1/pods?watch=1", for: 2s, as: w}',
+    fields("url for as", "user", **each("for", DURATION), groups=TEXT_LIST),
+)
 def watch(context: ScenarioContext, argument: Argument) -> ActionResponse:
-    """Collect watch events. The response is available only by name and does not replace the most recent one."""
+    """Collects the events of a watch for this time. Only `watched` can check them."""
     return context.backend.watch(argument["url"], nanoseconds(argument["for"]), **_identity(argument))
 
 
-@action("run")
+@action("run", "5m", DURATION)
 def run(context: ScenarioContext, argument: str) -> None:
+    """Advances the clock."""
     context.backend.run(nanoseconds(argument))
+
+
+@action("metric", "{kind: Deployment, name: web, resource: cpu, value: 90m}", METRIC, is_load=True)
+def metric(context: ScenarioContext, argument: Argument) -> None:
+    """Sets what each Pod uses.
+
+    `{kind: ScaledObject, name: worker, trigger: 0, value: 12}` sets what KEDA reads, and `{external: queue_depth,
+    value: 100}` an external metric.
+    """
+    context.backend.measure(argument)

@@ -13,11 +13,11 @@ from k8scourse.host.build import build_id
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.machinery.yaml import read_documents
 from k8scourse.messages.task import IncidentReport
+from k8scourse.scenario.keywords import KEYWORDS, applies, keyword_of
 from k8scourse.scenario.model import LocatedValue, Path, ScenarioFile
 from k8scourse.shop.packages import MANIFEST_FOLDER, SOURCE_FOLDER
 from k8scourse.tasks.digests import requirements_digest
 from k8scourse.tasks.faults import for_variant
-from k8scourse.tasks.keywords import KEYWORDS, applies, keyword_of
 from k8scourse.tasks.policy import POLICIES, Policy, current_type
 from k8scourse.tasks.restrictions import DEFAULT_PENALTY, Restrictions, describe_restrictions
 from k8scourse.tasks.solution import Solution, goal_id, goal_ids

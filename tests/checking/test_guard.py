@@ -99,7 +99,7 @@ def test_the_task_states_the_restrictions_without_naming_the_objects(task: Task)
 
 def test_etcd_answers_may_read_but_not_write_through_kubernetes(tmp_path: Path) -> None:
     scenario = "{setup: [{etcd.put: {key: settings, value: kept}}], rules: {apis: [etcd]}}"
-    task = make_exercise(tmp_path, scenario, "etcd.key: {key: new, exists: true}")
+    task = make_exercise(tmp_path, scenario, "succeeds: etcdctl get new | grep new")
     assert grade(task, "kubectl get nodes\nETCDCTL_API=3 etcdctl put new 1").earned == 2
     denied = grade(task, "etcdctl put new 1\nkubectl create configmap c")
     assert (denied.earned, [note.kind for note in denied.notes]) == (2, ["remark", "rejected"])

@@ -1,5 +1,5 @@
 # More conformance scenarios, area concepts: read from the source named in each; `checked: false` where no real control plane has confirmed it.
-# The language is described in README.md and checked by scenario.schema.json.
+# The language is described in README.md.
 
 - id: patch-cannot-rename
   area: concepts

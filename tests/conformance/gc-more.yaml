@@ -1,5 +1,5 @@
 # More conformance scenarios, area gc: read from the source named in each; `checked: false` where no real control plane has confirmed it.
-# The language is described in README.md and checked by scenario.schema.json.
+# The language is described in README.md.
 
 - id: gc-dependents-go-with-the-definition-of-their-owner
   area: gc

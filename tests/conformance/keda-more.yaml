@@ -1,5 +1,5 @@
 # More conformance scenarios, area keda: read from the source named in each, not yet run against a real cluster.
-# The language is described in README.md and checked by scenario.schema.json.
+# The language is described in README.md.
 
 fixtures:
   mill:                     # nobody works yet

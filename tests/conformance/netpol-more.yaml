@@ -1,5 +1,5 @@
 # More conformance scenarios, area netpol: read from the source named in each; `checked: false` where no real control plane has confirmed it.
-# The language is described in README.md and checked by scenario.schema.json.
+# The language is described in README.md.
 
 fixtures:
   town:                     # two namespaces, three pods in the first, one in the second, each on a node of its own choice

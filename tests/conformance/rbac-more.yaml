@@ -1,5 +1,5 @@
 # More conformance scenarios, area rbac: read from the source named in each; `checked: false` where no real control plane has confirmed it.
-# The language is described in README.md and checked by scenario.schema.json.
+# The language is described in README.md.
 
 fixtures:
   wes:                      # wes may write every RBAC object everywhere, and holds no other right

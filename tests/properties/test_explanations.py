@@ -13,6 +13,7 @@ from k8scourse.scenario.loader import load_file
 from k8scourse.scenario.runner import run_scenarios
 from k8scourse.views.live.scene_builder import SceneBuilder
 from k8scourse.views.live.story import MAX_STEPS, steps_since
+from tests.support import conformance_keywords  # noqa: F401 (Importing it declares them.)
 from tests.support.effort import examples
 
 CONFORMANCE = Path(__file__).parent.parent / "conformance"

@@ -13,6 +13,7 @@ from k8scourse.scenario.loader import load_text
 from k8scourse.scenario.outcome import ScenarioResult
 from k8scourse.scenario.response import ActionResponse
 from k8scourse.scenario.runner import run_scenario
+from tests.support import conformance_keywords  # noqa: F401 (Importing it declares them.)
 
 KINDS = {"ConfigMap", "Pod", "Deployment", "Event", "Node"}
 START = parse_time("2026-01-01T00:00:00Z")

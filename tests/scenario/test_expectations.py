@@ -2,9 +2,7 @@
 
 import pytest
 
-from k8scourse.scenario.grammar import schema
-from k8scourse.scenario.lists import parse_table
-from k8scourse.scenario.vocabulary import ACTIONS, EXPECTATIONS
+from tests.support.conformance_keywords.lists import parse_table
 
 OBJECTS = """
 given:
@@ -33,15 +31,6 @@ given:
   involvedObject: {kind: Pod, name: p}
 - {kind: Deployment, metadata: {name: web}, spec: {replicas: 3}}
 """
-
-
-def test_every_word_of_the_grammar_has_a_meaning_and_no_other():
-    words = schema()["$defs"]
-    # Exercises add words of their own, which are told apart by where they are written.
-    actions = {word for word, one in ACTIONS.items() if one.act.__module__.startswith("k8scourse.scenario.")}
-    assert actions == set(words["action"]["properties"]) - {"check"}
-    own = {word for word, one in EXPECTATIONS.items() if one.evaluate.__module__.startswith("k8scourse.scenario.")}
-    assert own == set(words["expectation"]["properties"])
 
 
 HOLDING = [

@@ -141,11 +141,7 @@ def test_the_report_is_junit_too(execute, tmp_path):
 
 
 def test_the_grammar_needs_jsonschema_and_says_how_to_get_it(execute, monkeypatch, capsys):
-    from k8scourse.scenario import grammar
-
-    grammar._validator.cache_clear()
     monkeypatch.setitem(sys.modules, "jsonschema", None)
     code, _, _ = execute("run")
-    grammar._validator.cache_clear()
     assert code == 2
     assert 'pip install ".[grading]"' in capsys.readouterr().err

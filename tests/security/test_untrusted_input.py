@@ -31,6 +31,7 @@ from k8scourse.session.actions import Action
 from k8scourse.session.session import Session
 from k8scourse.tasks.model import DEFAULT_MAX_STEPS, Task
 from k8scourse.tasks.variants import SELF_STUDY
+from tests.support import conformance_keywords  # noqa: F401 (Importing it declares them.)
 from tests.support.grading.classes import answer, notebook, write
 from tests.support.security.attacks import (
     POD,

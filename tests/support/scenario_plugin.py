@@ -16,6 +16,7 @@ from k8scourse.scenario.loader import load_file
 from k8scourse.scenario.model import Scenario, ScenarioFile
 from k8scourse.scenario.outcome import ScenarioResult
 from k8scourse.scenario.runner import run_scenario
+from tests.support import conformance_keywords  # noqa: F401 (Importing it declares them.)
 
 create_backend = ClusterBackend.from_config
 

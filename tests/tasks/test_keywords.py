@@ -7,8 +7,10 @@ import yaml
 
 from k8scourse.checking.checker import check_answer
 from k8scourse.content.loader import load_task
-from k8scourse.content.task_schema import key_violations, task_schema
-from k8scourse.tasks.keywords import KEYWORDS
+from k8scourse.content.task_schema import key_violations
+from k8scourse.scenario import grammar
+from k8scourse.scenario.keywords import KEYWORDS
+from tests.support import conformance_keywords  # noqa: F401 (Importing it declares them.)
 from tools.generate.keywords import PAGE, page
 
 
@@ -28,11 +30,12 @@ def test_the_example_of_a_keyword_is_valid_and_an_unknown_key_is_not(word: str) 
     assert key_violations(task_with(**{key: [{word: {"unknown": 1}}]}))
 
 
-def test_a_word_of_conformance_tests_stays_valid_but_is_not_offered() -> None:
-    assert not key_violations(task_with(do=[{"etcd.defrag": {}}]))
-    assert "etcd.defrag" not in task_schema()["$defs"]["action"]["properties"]
-    [violation] = key_violations(task_with(do=[{"etcd.defrg": {}}]))
-    assert "defrag" not in violation.text
+def test_a_task_has_no_keyword_of_conformance_tests_and_a_scenario_none_of_tasks() -> None:
+    assert "etcd.defrag" in grammar.schema()["$defs"]["action"]["properties"]
+    [violation] = key_violations(task_with(do=[{"etcd.defrag": {}}]))
+    assert violation.path == ("goals", 0, "do", 0, "etcd.defrag")
+    [violation] = grammar.violations([{"id": "x", "area": "gc", "source": "docs", "expect": [{"gallery": 1}]}])
+    assert violation.path == (0, "expect", 0, "gallery")
 
 
 @pytest.mark.slow

@@ -3,38 +3,33 @@
 from pathlib import Path
 
 from k8scourse.checking import keywords  # noqa: F401 (Importing it declares the keywords.)
-from k8scourse.tasks.keywords import KEYWORDS
+from k8scourse.scenario.keywords import KEYWORDS
 
 PAGE = Path(__file__).parents[2] / "docs" / "keywords.md"
-_EXAMPLES = Path(__file__).with_name("scenario_keywords.md")
-"""Examples of the keywords that goals borrow from scenarios, whose records have none."""
 _OPENING = """\
-<!-- Written by `python -m tools.generate.keywords`. Edit the records in k8scourse/checking/keywords. -->
+<!-- Written by `python -m tools.generate.keywords`. Edit the declarations (see k8scourse/scenario/keywords.py). -->
 # Keywords of goals
 
 A [goal](tasks.md#goals) performs the **actions** in its `do`. It is met if its **expectations** then hold.
-The keywords that begin with `etcd.` and `raft.` are explained in `tests/conformance/README.md`."""
+
+An expectation compares only the keys that you list. Objects are in the namespace `default`, unless you add `namespace`.
+An action that fails is an error, unless an expectation checks its response: the last one, or the one that `as` has
+named and `of` refers to."""
 
 
 def page() -> str:
     """Return the text of the page."""
     tables = [_section("Expectations", is_action=False), _section("Actions", is_action=True)]
-    return "\n\n".join([_OPENING, *tables, _EXAMPLES.read_text(encoding="utf-8")])
+    return "\n\n".join([_OPENING, *tables]) + "\n"
 
 
 def _section(title: str, *, is_action: bool) -> str:
     rows = ["| Example | Meaning |", "|---|---|"]
-    borrowed = []
     for word, record in sorted(KEYWORDS.items()):
-        if record.is_action != is_action:
-            continue
-        if record.example:
-            rows.append(f"| `{word}: {record.example}` | {' '.join(record.meaning.split())} |")
-        elif "$ref" in record.schema:
-            borrowed.append(f"`{word}`")
-    plural = title.lower()
-    others = f"There are [examples](#examples-of-the-other-{plural}) of these other {plural}: {', '.join(borrowed)}."
-    return "\n\n".join([f"## {title}", "\n".join(rows), others])
+        if record.example and record.is_action == is_action:
+            example = record.example.replace("|", r"\|")
+            rows.append(f"| `{word}: {example}` | {' '.join(record.meaning.split())} |")
+    return "\n\n".join([f"## {title}", "\n".join(rows)])
 
 
 if __name__ == "__main__":

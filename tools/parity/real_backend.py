@@ -31,6 +31,7 @@ from k8scourse.scenario.model import Scenario
 from k8scourse.scenario.outcome import ScenarioResult
 from k8scourse.scenario.response import ActionResponse
 from k8scourse.scenario.runner import run_scenario
+from tests.support import conformance_keywords  # noqa: F401 (Importing it declares them.)
 
 MAX_WAIT = 120 * 10**9
 """In nanoseconds. Time cannot be fast-forwarded on a real cluster."""

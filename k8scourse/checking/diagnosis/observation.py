@@ -12,15 +12,15 @@ from k8scourse.checking.diagnosis.wording import code, sentence, shorten
 from k8scourse.checking.goal_runner import TIMING_NOTE
 from k8scourse.checking.keywords.access_bounds import Counterexample
 from k8scourse.checking.objects import WORKLOADS
-from k8scourse.checking.wording import network
-from k8scourse.checking.wording.expectations import describe_observation
-from k8scourse.checking.wording.responses import contrast, describe_response, describe_run
 from k8scourse.scenario.backend import ConnectionResult
 from k8scourse.scenario.findings import CommandOutput, FailedAction, FailedExpectation
+from k8scourse.scenario.keywords import keyword
 from k8scourse.scenario.model import show_path
 from k8scourse.scenario.outcome import Failure
 from k8scourse.scenario.response import ActionResponse
-from k8scourse.tasks.keywords import keyword
+from k8scourse.scenario.wording import network
+from k8scourse.scenario.wording.expectations import describe_observation
+from k8scourse.scenario.wording.responses import contrast, describe_response, describe_run
 
 _MAX_LENGTH = 330
 

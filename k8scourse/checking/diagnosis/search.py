@@ -46,8 +46,8 @@ from k8scourse.checking.goal_runner import Steps
 from k8scourse.checking.result import Diagnosis
 from k8scourse.checking.rules.diff import overlaps
 from k8scourse.checking.task_session import CommandRecord
-from k8scourse.checking.wording import permissions
 from k8scourse.kube.machinery.fieldpath import parse_path
+from k8scourse.scenario.wording import permissions
 
 UNKNOWN = "This goal is not met yet."
 _MAX_WORDS = 30

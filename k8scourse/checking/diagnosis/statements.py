@@ -23,7 +23,6 @@ from k8scourse.checking.keywords.effect_steps import differing_effect
 from k8scourse.checking.keywords.outcome_steps import logs_of
 from k8scourse.checking.objects import RBAC_KINDS, WORKLOADS, object_id, pod_spec, stored_objects
 from k8scourse.checking.starting_state import run_steps
-from k8scourse.checking.wording.permissions import describe_request
 from k8scourse.kube.apiserver.authorization.rbac import find_grant
 from k8scourse.kube.apiserver.request import RequestInfo
 from k8scourse.kube.apiserver.users import UserInfo
@@ -31,9 +30,10 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.reasons import subject_of
 from k8scourse.kube.machinery.well_known import REVISION_ANNOTATION
 from k8scourse.scenario.findings import CommandOutput, FieldValue, ObjectMissing
+from k8scourse.scenario.keywords import keyword
 from k8scourse.scenario.response import ActionResponse
+from k8scourse.scenario.wording.permissions import describe_request
 from k8scourse.simulation.journal import Occasion, Reason
-from k8scourse.tasks.keywords import keyword
 from k8scourse.tasks.model import Cause
 
 _MAX_OBJECTS = 10

@@ -16,13 +16,13 @@ from k8scourse.checking.effects.design import Design
 from k8scourse.checking.exam_goals.judgment import Judgment, Verdict
 from k8scourse.checking.keywords.access_bounds import parse_permissions
 from k8scourse.checking.objects import object_id, pod_spec
-from k8scourse.checking.wording.network import describe_connection
-from k8scourse.checking.wording.permissions import describe_request
 from k8scourse.kube.apiserver.authorization.policy import Policy
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking.policies.endpoints import Endpoint
 from k8scourse.kube.networking.policies.network import ClusterNetwork
 from k8scourse.kube.networking.policies.rules import DIRECTIONS
+from k8scourse.scenario.wording.network import describe_connection
+from k8scourse.scenario.wording.permissions import describe_request
 from k8scourse.tasks.exams.requirements import policy_spec
 
 Entries = Sequence[Mapping[str, Any]]

@@ -12,7 +12,6 @@ from k8scourse.checking.finale.drill import URL, Drill, Limits
 from k8scourse.checking.objects import has_api_token
 from k8scourse.checking.phases import PHASES, apply_phase
 from k8scourse.checking.pod_time import HOUR_SECONDS
-from k8scourse.checking.wording.network import describe_connection
 from k8scourse.cluster.power import cut_power
 from k8scourse.kube.component_helpers.taints import OUT_OF_SERVICE
 from k8scourse.kube.images.starting import find_shell
@@ -27,6 +26,7 @@ from k8scourse.kube.networking.policies.verdict import Connection
 from k8scourse.kube.networking.request import OUTSIDE
 from k8scourse.scenario.failure_reasons import FailureReason, failure_reason
 from k8scourse.scenario.keywords import NotSimulatedError
+from k8scourse.scenario.wording.network import describe_connection
 from k8scourse.shop.photo_shop.albums import sample_pictures
 from k8scourse.views.live.damage import ORDER_REQUEST
 from k8scourse.views.live.object_keys import key_of

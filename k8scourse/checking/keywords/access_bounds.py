@@ -15,17 +15,17 @@ from k8scourse.analysis.reasons.words import policies_phrase
 from k8scourse.checking.answer_cluster import AnswerBackend, answer_backend
 from k8scourse.checking.keywords.doubts import doubt_about_connection
 from k8scourse.checking.objects import RBAC_KINDS
-from k8scourse.checking.wording.fields import Argument, ordinal
-from k8scourse.checking.wording.network import describe_connection
-from k8scourse.checking.wording.permissions import describe_request
 from k8scourse.kube.machinery.fieldpath import Path
 from k8scourse.kube.networking.policies.network import ClusterNetwork
 from k8scourse.kube.networking.policies.policy_index import PolicyIndex
 from k8scourse.kube.networking.policies.rules import DIRECTIONS, EGRESS, INGRESS
 from k8scourse.kube.networking.policies.verdict import Connection, evaluate_connection
 from k8scourse.scenario.context import ScenarioContext
-from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation
-from k8scourse.tasks.keywords import LABELS, MAPPING, TEXTS, choice, expectation, fields, list_of, matching
+from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, expectation
+from k8scourse.scenario.schemas import LABELS, MAPPING, TEXTS, choice, fields, list_of, matching
+from k8scourse.scenario.wording.fields import Argument, ordinal
+from k8scourse.scenario.wording.network import describe_connection
+from k8scourse.scenario.wording.permissions import describe_request
 
 _POLICIES = list_of(
     fields("podSelector", "namespace", podSelector=MAPPING, **dict.fromkeys(DIRECTIONS, list_of(MAPPING)))

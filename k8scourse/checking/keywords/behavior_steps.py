@@ -3,8 +3,6 @@
 from k8scourse.checking.answer_cluster import answer_backend
 from k8scourse.checking.behavior import blind_probes, pauses
 from k8scourse.checking.objects import WORKLOADS, is_gone, is_rolled_out, pod_spec, pods_of
-from k8scourse.checking.wording.fields import Argument
-from k8scourse.checking.wording.objects import title
 from k8scourse.kube.machinery.cron import CronError, parse_schedule
 from k8scourse.kube.machinery.duration import format_duration, parse_duration
 from k8scourse.kube.machinery.fieldpath import get_path
@@ -12,8 +10,10 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.failure_reasons import failure_reason
 from k8scourse.scenario.findings import ObjectMissing
-from k8scourse.scenario.keywords import UnmetExpectation
-from k8scourse.tasks.keywords import COUNT, FLAG, choice, expectation, fields, matching
+from k8scourse.scenario.keywords import UnmetExpectation, expectation
+from k8scourse.scenario.schemas import COUNT, FLAG, choice, fields, matching
+from k8scourse.scenario.wording.fields import Argument
+from k8scourse.scenario.wording.objects import title
 
 _PROBE = choice("readiness", "liveness", "startup")
 _PAUSE = matching("^([0-9]+[hms])+$")

@@ -10,7 +10,6 @@ from k8scourse.analysis.images.writable_code import WritableCode, writable_code
 from k8scourse.api import Cluster
 from k8scourse.checking.answer_cluster import answer_backend, simulated
 from k8scourse.checking.objects import has_api_token, is_gone
-from k8scourse.checking.wording.fields import Argument
 from k8scourse.kube.images.starting import find_shell
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.machinery.fieldpath import get_path
@@ -18,8 +17,9 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking.request import OUTSIDE
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.failure_reasons import FailureReason, failure_reason
-from k8scourse.scenario.keywords import UnmetExpectation
-from k8scourse.tasks.keywords import choice, expectation, fields, list_of, matching
+from k8scourse.scenario.keywords import UnmetExpectation, expectation
+from k8scourse.scenario.schemas import choice, fields, list_of, matching
+from k8scourse.scenario.wording.fields import Argument
 
 _OPENING = choice("shell", "token", "root", "writable image", "writable code")
 _RANGE = matching(r"^[0-9]+(\.[0-9]+){3}/[0-9]+$")

@@ -10,12 +10,12 @@ from k8scourse.checking.answer_cluster import AnswerBackend
 from k8scourse.checking.effects.facts import Fact, meets_fact
 from k8scourse.checking.effects.model import CLAIM
 from k8scourse.checking.effects.pods import next_pod
-from k8scourse.checking.wording.fields import Argument
 from k8scourse.kube.component_helpers.node_affinity import required_node_affinity
 from k8scourse.kube.machinery.labels import SelectorError, parse_selector
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking.policies.verdict import Connection
 from k8scourse.kube.storage.well_known import PROVISIONED_BY
+from k8scourse.scenario.wording.fields import Argument
 
 _NODE_LABELS = Fact("scheduling", "required node labels")
 

@@ -13,14 +13,14 @@ from k8scourse.checking.effects.jobs import self_deleting_jobs
 from k8scourse.checking.keywords.doubts import doubt_about, hides_old_files
 from k8scourse.checking.objects import containers_of, is_gone, object_id, stored_objects
 from k8scourse.checking.wording.effects import describe_fact
-from k8scourse.checking.wording.fields import Argument
-from k8scourse.checking.wording.objects import title
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.failure_reasons import FailureReason, failure_reason
 from k8scourse.scenario.findings import ObjectMissing
-from k8scourse.scenario.keywords import UnmetExpectation
-from k8scourse.tasks.keywords import COUNT, FLAG, MAPPING, TEXT, choice, expectation, fields, list_of
+from k8scourse.scenario.keywords import UnmetExpectation, expectation
+from k8scourse.scenario.schemas import COUNT, FLAG, MAPPING, TEXT, choice, fields, list_of
+from k8scourse.scenario.wording.fields import Argument
+from k8scourse.scenario.wording.objects import title
 
 _BY_NAME = """writable variable variable_source file file_source volume shared_with capacity probe resource protection
     scheduling label own_label annotation port target_port route data only_in_secret setting"""

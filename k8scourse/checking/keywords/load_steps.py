@@ -1,13 +1,12 @@
 """The actions that generate load, and the expectation `load_report`, which checks its cost."""
 
 from k8scourse.checking.answer_cluster import AnswerBackend, answer_backend
-from k8scourse.checking.keywords.borrowed import AUTOSCALERS
-from k8scourse.checking.wording import objects
-from k8scourse.checking.wording.fields import Argument
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.failure_reasons import failure_reason
-from k8scourse.scenario.keywords import UnmetExpectation
-from k8scourse.tasks.keywords import COUNT, FLAG, MAPPING, NUMBER, POSITIVE, action, expectation, fields
+from k8scourse.scenario.keywords import AUTOSCALERS, UnmetExpectation, action, expectation
+from k8scourse.scenario.schemas import COUNT, FLAG, MAPPING, NUMBER, POSITIVE, fields
+from k8scourse.scenario.wording import objects
+from k8scourse.scenario.wording.fields import Argument
 
 _BOUNDS = ("pod_minutes_at_most", "mean_wait_at_most", "queue_at_most", "interrupted_at_most")
 _LOAD_PARAMETERS = {"rate": "orders", "service_time": "service"}

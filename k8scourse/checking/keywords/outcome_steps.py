@@ -9,11 +9,8 @@ from k8scourse.api import Cluster
 from k8scourse.checking.answer_cluster import AnswerBackend, answer_backend, simulated
 from k8scourse.checking.behavior import failing_probes
 from k8scourse.checking.effects.jobs import is_completed
-from k8scourse.checking.keywords.borrowed import ROUTERS
 from k8scourse.checking.keywords.effect_steps import find_object, missing_object
 from k8scourse.checking.objects import POD_OWNERS, as_manifest, is_rolled_out, object_id, pods_of
-from k8scourse.checking.wording.fields import Argument
-from k8scourse.checking.wording.objects import title
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready
 from k8scourse.kube.component_helpers.turns import Turn
 from k8scourse.kube.kubelet.environment import variables_at_start
@@ -29,8 +26,10 @@ from k8scourse.kube.networking.request import OUTSIDE
 from k8scourse.kube.networking.request_trace import REACHED, RequestTrace
 from k8scourse.scenario.context import ScenarioContext, subject_of
 from k8scourse.scenario.failure_reasons import FailureReason, failure_reason
-from k8scourse.scenario.keywords import UnmetExpectation
-from k8scourse.tasks.keywords import COUNT, FLAG, TEXTS, expectation, fields
+from k8scourse.scenario.keywords import ROUTERS, UnmetExpectation, expectation
+from k8scourse.scenario.schemas import COUNT, FLAG, TEXTS, fields
+from k8scourse.scenario.wording.fields import Argument
+from k8scourse.scenario.wording.objects import title
 
 _TEST_NAME = "test-of-the-goal"
 _MAX_JOB_MINUTES = 10

@@ -4,16 +4,16 @@ from collections.abc import Iterator
 
 from k8scourse.checking.answer_cluster import AnswerBackend, answer_backend
 from k8scourse.checking.objects import is_gone
-from k8scourse.checking.wording import objects
-from k8scourse.checking.wording.fields import Argument
 from k8scourse.kube.apiserver.storage import key_prefix
 from k8scourse.kube.component_helpers.pod_status import is_pod_ready
 from k8scourse.kube.machinery.labels import Selector, parse_selector
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.failure_reasons import failure_reason
-from k8scourse.scenario.keywords import UnmetExpectation
-from k8scourse.tasks.keywords import COUNT, expectation, fields
+from k8scourse.scenario.keywords import UnmetExpectation, expectation
+from k8scourse.scenario.schemas import COUNT, fields
+from k8scourse.scenario.wording import objects
+from k8scourse.scenario.wording.fields import Argument
 
 
 @expectation(

@@ -6,16 +6,16 @@ from http import HTTPStatus
 from k8scourse.checking.answer_cluster import Moment, answer_backend, send_order, simulated
 from k8scourse.checking.pod_time import HOUR_SECONDS, PodMeter
 from k8scourse.checking.rules.images import added_files
-from k8scourse.checking.wording.fields import Argument
 from k8scourse.kube.apiserver.storage import object_key
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.storage.well_known import CLAIMS, CLASSES, VOLUMES
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.failure_reasons import failure_reason
-from k8scourse.scenario.keywords import EXPECTATIONS, UnmetExpectation
+from k8scourse.scenario.keywords import KEYWORDS, UnmetExpectation, action, expectation
 from k8scourse.scenario.response import ActionResponse
-from k8scourse.tasks.keywords import COUNT, MAPPING, POSITIVE, TEXT, TEXTS, action, expectation, fields, list_of
+from k8scourse.scenario.schemas import COUNT, MAPPING, POSITIVE, TEXT, TEXTS, fields, list_of
+from k8scourse.scenario.wording.fields import Argument
 from k8scourse.views.live.shop import count_orders
 from k8scourse.views.live.storage import stores_of
 
@@ -56,7 +56,7 @@ def promise(context: ScenarioContext, argument: Argument) -> UnmetExpectation | 
     """In an incident: the expectations under `that` hold. `otherwise` has the words of the shop for a failure."""
     for nested in argument["that"]:
         [(word, inner)] = nested.items()
-        if (unmet := EXPECTATIONS[word].evaluate(context, inner)) is not None:
+        if (unmet := KEYWORDS[word].handler(context, inner)) is not None:
             return UnmetExpectation(failure_reason("promise_broken", text=argument["otherwise"]), reason=unmet.reason)
     return None
 

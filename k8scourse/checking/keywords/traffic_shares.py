@@ -7,16 +7,15 @@ from k8scourse.analysis.traffic import Probe, destination, send
 from k8scourse.api import Cluster
 from k8scourse.checking.answer_cluster import answer_backend, simulated
 from k8scourse.checking.behavior import linked_urls
-from k8scourse.checking.keywords.borrowed import ROUTERS
-from k8scourse.checking.wording import network
-from k8scourse.checking.wording.fields import Argument
 from k8scourse.kube.kubelet.pod_network import reply_of
 from k8scourse.kube.machinery.labels import parse_selector
 from k8scourse.kube.networking.request_trace import RequestTrace
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.failure_reasons import failure_reason
-from k8scourse.scenario.keywords import UnmetExpectation
-from k8scourse.tasks.keywords import COUNT, LABELS, expectation, fields
+from k8scourse.scenario.keywords import ROUTERS, UnmetExpectation, expectation
+from k8scourse.scenario.schemas import COUNT, LABELS, fields
+from k8scourse.scenario.wording import network
+from k8scourse.scenario.wording.fields import Argument
 
 
 @expectation(

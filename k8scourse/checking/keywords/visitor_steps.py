@@ -3,15 +3,15 @@
 from dataclasses import replace
 
 from k8scourse.checking.answer_cluster import UNKNOWN_RESPONSE, answer_backend
-from k8scourse.checking.wording import network
-from k8scourse.checking.wording.fields import Argument
 from k8scourse.cluster.config import VisitorsConfig
 from k8scourse.cluster.power import cut_power
 from k8scourse.kube.networking.connectivity import OUTSIDE
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.failure_reasons import failure_reason
-from k8scourse.scenario.keywords import NotSimulatedError, UnmetExpectation
-from k8scourse.tasks.keywords import COUNT, FLAG, NUMBER, action, choice, expectation, fields, matching
+from k8scourse.scenario.keywords import NotSimulatedError, UnmetExpectation, action, expectation
+from k8scourse.scenario.schemas import COUNT, FLAG, NUMBER, choice, fields, matching
+from k8scourse.scenario.wording import network
+from k8scourse.scenario.wording.fields import Argument
 from k8scourse.tasks.shop_stage import visitors_of
 
 _URL = matching("^https?://[^/]")

@@ -9,12 +9,12 @@ from k8scourse.checking.behavior import blind_probes, idle_servers
 from k8scourse.checking.objects import WORKLOADS, containers_of, object_id, pod_spec, pod_spec_path
 from k8scourse.checking.rules.diff import diff
 from k8scourse.checking.rules.footprint import Comparison, Footprint, Violation
-from k8scourse.checking.wording.fields import field_name, plain
 from k8scourse.kube.apiserver.admission.pod_security_policy import LevelVersion
 from k8scourse.kube.component_helpers.tolerations import tolerates
 from k8scourse.kube.images.reference import short_name
 from k8scourse.kube.machinery.fieldpath import MISSING, all_fields, get_path
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.scenario.wording.fields import field_name, plain
 
 CONTAINER = r"(initC|c)ontainers\.[^.]+"
 """A pattern for the field of any container in a Pod spec."""

@@ -6,12 +6,12 @@ from k8scourse.analysis.access.subjects import subject_of
 from k8scourse.checking.objects import RBAC_KINDS, WORKLOADS, is_gone, is_ready, object_id, object_title
 from k8scourse.checking.rules.diff import diff
 from k8scourse.checking.rules.footprint import Footprint, Harm, Violation
-from k8scourse.checking.wording.fields import field_name
 from k8scourse.kube.addons.kubeadm.nodes import KubeadmNodes
 from k8scourse.kube.apiserver.authorization.covering import missing_permissions
 from k8scourse.kube.apiserver.authorization.policy import Grant
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object, controller_of
+from k8scourse.scenario.wording.fields import field_name
 
 _MAINTAINED_KINDS = ("Lease", "Endpoints", "IPAddress", "VolumeAttachment", "CSINode")
 """Controllers maintain these without being their owners."""

@@ -8,11 +8,11 @@ from k8scourse.analysis.differences import Difference
 from k8scourse.checking.objects import WORKLOADS, is_gone, object_id, object_title, pod_spec, selects
 from k8scourse.checking.rules.footprint import Footprint, Violation
 from k8scourse.checking.rules.writes import OPENING, ObjectWrites
-from k8scourse.checking.wording.fields import field_name, plain
 from k8scourse.kube.component_helpers import endpoints
 from k8scourse.kube.images.reference import short_name
 from k8scourse.kube.machinery.fieldpath import Path, all_fields, format_path, get_path
 from k8scourse.kube.machinery.objects import Object, controller_of
+from k8scourse.scenario.wording.fields import field_name, plain
 from k8scourse.tasks.restrictions import ETCD_KEY
 
 _ACCESS_KINDS = re.compile(

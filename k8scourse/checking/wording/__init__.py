@@ -1,1 +1,1 @@
-"""Describes failed expectations in sentences for feedback."""
+"""Describes effects and the lines of files for feedback. `scenario/wording` has the words for expectations."""

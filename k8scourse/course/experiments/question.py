@@ -17,7 +17,6 @@ from k8scourse.checking.keywords.access_bounds import Counterexample
 from k8scourse.checking.recording import RecordedTest, record_test
 from k8scourse.checking.starting_state import BrokenTaskError, run_steps
 from k8scourse.checking.undecided import undecided_problem
-from k8scourse.checking.wording.expectations import describe_observation
 from k8scourse.course.experiments.measurements import MEASUREMENTS, Measurement
 from k8scourse.errors import K8sCourseError
 from k8scourse.kube.kubelet.kubelet import Kubelet
@@ -26,6 +25,7 @@ from k8scourse.kube.networking.policies.endpoints import POD
 from k8scourse.kube.networking.request import OUTSIDE
 from k8scourse.scenario.failure_reasons import FailureReason
 from k8scourse.scenario.outcome import Failure
+from k8scourse.scenario.wording.expectations import describe_observation
 from k8scourse.simulation.journal import Reason
 from k8scourse.tasks.model import Goal, with_paths
 

@@ -15,7 +15,8 @@ import k8scourse
 from k8scourse.analysis.reasons.words import table
 from k8scourse.checking import keywords as _keywords  # noqa: F401 (Importing it declares the keywords.)
 from k8scourse.kube.machinery.reasons import Code
-from k8scourse.scenario.failure_reasons import DECLARED, templates
+from k8scourse.scenario.failure_reasons import templates
+from k8scourse.scenario.keywords import KEYWORDS
 
 PACKAGE = Path(k8scourse.__file__).parent
 PRODUCERS = ("kube", "cluster", "analysis/access/denials.py")
@@ -128,7 +129,9 @@ def test_the_facts_of_any_other_reason_are_named_where_it_is_produced() -> None:
 
 def test_each_failure_reason_is_produced_with_exactly_the_facts_of_its_words() -> None:
     sources = list(calls_of("failure_reason"))
-    words = {**templates(), **DECLARED}
-    assert len(words) == len(templates()) + len(DECLARED)
+    records = [record for record in KEYWORDS.values() if record.is_declared_in("k8scourse")]
+    declared = {code: text for record in records for code, text in record.reasons.items()}
+    words = {**templates(), **declared}
+    assert len(words) == len(templates()) + len(declared)
     assert {source.code for source in sources} == set(words)
     assert [source for source in sources if source.facts != fields_of(words[source.code])] == []

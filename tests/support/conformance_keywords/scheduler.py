@@ -7,9 +7,18 @@ from k8scourse.scenario.context import ScenarioContext, pod_subject_of
 from k8scourse.scenario.failure_reasons import failure_reason
 from k8scourse.scenario.findings import Observed
 from k8scourse.scenario.keywords import UnmetExpectation, expectation
+from k8scourse.scenario.schemas import (
+    INTEGER,
+    fields,
+)
 
 
-@expectation("scheduler.score")
+@expectation(
+    "scheduler.score",
+    "",
+    fields("pod node plugin equals", "namespace", equals=INTEGER),
+    reasons={"node_unscored": "{plugin} gave {node} no score"},
+)
 def score(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation | None:
     found = context.backend.score(
         argument["pod"], argument.get("namespace", "default"), argument["node"], argument["plugin"]

@@ -3,8 +3,6 @@
 from collections.abc import Mapping
 from http import HTTPStatus
 
-from k8scourse.checking.wording import etcd, images, network, objects, permissions, responses
-from k8scourse.checking.wording.fields import Argument, field_name, listed, plain
 from k8scourse.kube.machinery.fieldpath import MISSING, all_fields
 from k8scourse.scenario.backend import ConnectionResult
 from k8scourse.scenario.comparisons import COMPARISONS
@@ -24,8 +22,10 @@ from k8scourse.scenario.findings import (
     PodUnbound,
     RaftCommits,
 )
+from k8scourse.scenario.keywords import keyword
 from k8scourse.scenario.response import ActionResponse
-from k8scourse.tasks.keywords import keyword
+from k8scourse.scenario.wording import etcd, images, network, objects, permissions, responses
+from k8scourse.scenario.wording.fields import Argument, field_name, listed, plain
 
 _MAX_LENGTH = 300
 """A longer sentence explains less than the goal does."""

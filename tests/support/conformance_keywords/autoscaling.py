@@ -1,15 +1,31 @@
-"""Scenario keywords for metrics and white-box autoscaling tests (see tests/conformance/README.md)."""
+"""Keywords for white-box autoscaling tests (see tests/conformance/README.md)."""
 
 from collections.abc import Iterator, Mapping
-from typing import Any
+from typing import Any, cast
 
+from k8scourse.api import Cluster
+from k8scourse.kube.addons.keda.scaled_jobs import ScaledJobController
+from k8scourse.kube.autoscaling.horizontal_controller import AUTOSCALERS, HorizontalController
+from k8scourse.kube.autoscaling.metrics_apis import MetricsAPIs
 from k8scourse.kube.machinery.timestamps import format_time
+from k8scourse.scenario.cluster_backend import ClusterBackend
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.failure_reasons import failure_reason
 from k8scourse.scenario.findings import Observed
 from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, action, expectation
 from k8scourse.scenario.objects import read_field
 from k8scourse.scenario.response import ActionResponse
+from k8scourse.scenario.schemas import (
+    ANYTHING,
+    COUNT,
+    DURATION,
+    FLAG,
+    QUANTITY,
+    choice,
+    each,
+    fields,
+    list_of,
+)
 from k8scourse.scenario.values import json_equal, nanoseconds
 
 Argument = Mapping[str, Any]
@@ -18,15 +34,17 @@ FINALIZER = "k8scourse.example/held"
 SCALED_JOB = "scaledjob.keda.sh/name"
 WINDOW = "60s"
 _CREATED = "autoscaling.jobs"
+_STATE = fields(
+    "count age",
+    count=COUNT,
+    phase=choice("Pending", "Running", "Succeeded", "Failed"),
+    **each("ready terminating", FLAG),
+    **each("age ready_age", DURATION),
+    **each("cpu value", QUANTITY),
+)
 
 
-@action("metric")
-def metric(context: ScenarioContext, argument: Argument) -> None:
-    """Set the value of a metric."""
-    context.backend.measure(argument)
-
-
-@action("autoscaling.pods")
+@action("autoscaling.pods", "", fields("kind name states", "namespace", states=list_of(_STATE)))
 def pods(context: ScenarioContext, argument: Argument) -> None:
     """Set a workload's pods to exactly these states. No controller replaces or runs them in such a scenario."""
     workload = context.find(argument)
@@ -105,7 +123,7 @@ def _jobs(context: ScenarioContext, argument: Argument) -> list[dict[str, Any]]:
     return context.items({**where, "namespace": argument.get("namespace", "default")})
 
 
-@action("autoscaling.jobs")
+@action("autoscaling.jobs", "", fields("name running pending", "namespace", running=COUNT, pending=COUNT))
 def jobs(context: ScenarioContext, argument: Argument) -> None:
     """Replace a ScaledJob's Jobs with the given numbers of running and pending Jobs."""
     for job in _jobs(context, argument):
@@ -124,12 +142,42 @@ def jobs(context: ScenarioContext, argument: Argument) -> None:
         _require_success(context.backend.load_fixture({**pod, "status": status}), f"pod {metadata['name']}")
 
 
-@action("autoscaling.sync")
+def _disable_controllers(config: dict[str, Any]) -> dict[str, Any]:
+    """Return a configuration without the workload and HPA controllers, so that only `autoscaling.sync` reconciles.
+
+    Controllers deployed as workloads do not run either, because their pods are never created.
+    """
+    program = "kube-controller-manager"
+    named = ("deployment", "replicaset", "replicationcontroller", "statefulset", "job", "horizontal-pod-autoscaler")
+    switched_off = ",".join(f"-{name}-controller" for name in named)
+    flags = config.get("flags") or {}
+    return {**config, "flags": {**flags, program: {**flags.get(program, {}), "controllers": f"*,{switched_off}"}}}
+
+
+def _reconcile(cluster: Cluster, kind: str, namespace: str, name: str) -> None:
+    if kind == "ScaledJob":
+        cluster.view.component(ScaledJobController).poll((namespace, name))
+    else:
+        controller = HorizontalController(cluster.view.component(MetricsAPIs).context)
+        autoscaler = cluster.view.informers.get(AUTOSCALERS, name, namespace)
+        if autoscaler is None:
+            raise UndefinedNameError(f"there is no {kind} {name}")
+        controller.load_selectors(namespace)
+        controller.reconcile(autoscaler)
+    cluster.control.settle()
+
+
+@action(
+    "autoscaling.sync",
+    "",
+    fields("kind name", "namespace", kind=choice("HorizontalPodAutoscaler", "ScaledJob")),
+    configure=_disable_controllers,
+)
 def sync(context: ScenarioContext, argument: Argument) -> None:
     """Reconcile an autoscaler once with no prior history, or poll a ScaledJob once."""
     namespace = argument.get("namespace", "default")
     before = {job["metadata"]["uid"] for job in _jobs(context, argument)}
-    context.backend.autoscale(argument["kind"], namespace, argument["name"])
+    _reconcile(cast("ClusterBackend", context.backend).cluster, argument["kind"], namespace, argument["name"])
     context.found[_CREATED] = [job for job in _jobs(context, argument) if job["metadata"]["uid"] not in before]
 
 
@@ -139,7 +187,7 @@ def _created_jobs(context: ScenarioContext) -> list[dict[str, Any]]:
     return context.found[_CREATED]
 
 
-@expectation("autoscaling.jobs_created")
+@expectation("autoscaling.jobs_created", "", fields("name equals", "namespace", equals=COUNT))
 def jobs_created(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     """Check how many Jobs the last sync created."""
     found = len(_created_jobs(context))
@@ -150,7 +198,12 @@ def jobs_created(context: ScenarioContext, argument: Argument) -> UnmetExpectati
     )
 
 
-@expectation("autoscaling.each_job")
+@expectation(
+    "autoscaling.each_job",
+    "",
+    fields("name path equals", "namespace", equals=ANYTHING),
+    reasons={"no_job_created": "no Job was created"},
+)
 def each_job(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     """Check a field of every Job that the last sync created."""
     created = _created_jobs(context)

@@ -3,11 +3,11 @@
 from collections.abc import Callable, Mapping, Sequence
 from typing import Any
 
-from k8scourse.checking.wording.fields import Argument, field_name, listed, plain
 from k8scourse.kube.machinery.fieldpath import MISSING, get_path
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.scenario.diagnostics import one_of
 from k8scourse.scenario.findings import ObjectCount
+from k8scourse.scenario.wording.fields import Argument, field_name, listed, plain
 
 _COMPARISONS: dict[str, Callable[[Any], str]] = {
     "equals": lambda wanted: f"is {plain(wanted)}",

@@ -2,9 +2,9 @@
 
 import re
 
-from k8scourse.checking.wording.fields import Argument, plain
 from k8scourse.kube.apiserver.request import Request, RequestInfo, read_url
 from k8scourse.scenario.findings import AccessReviewResult, FailedExpectation
+from k8scourse.scenario.wording.fields import Argument, plain
 
 _SERVICE_ACCOUNT = re.compile(r"system:serviceaccount:([^:]+):([^:]+)")
 _ANY = "any"

@@ -4,9 +4,9 @@ import re
 from typing import Any
 
 from k8scourse.analysis.reasons.words import enumeration
-from k8scourse.checking.wording.fields import Argument, plain
 from k8scourse.scenario.findings import CommandOutput
 from k8scourse.scenario.response import ActionResponse
+from k8scourse.scenario.wording.fields import Argument, plain
 
 _MAX_LINES = 4
 _MIN_WORDS = 3

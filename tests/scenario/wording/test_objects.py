@@ -2,8 +2,8 @@
 
 import pytest
 
-from k8scourse.checking.wording.objects import describe_count
 from k8scourse.scenario.findings import ObjectCount
+from k8scourse.scenario.wording.objects import describe_count
 
 
 def pod(name, node, phase):

@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8scourse.checking.wording.fields import field_name, plain
+from k8scourse.scenario.wording.fields import field_name, plain
 
 
 @pytest.mark.parametrize(

@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8scourse.checking.wording.network import connect, connect_matrix
+from k8scourse.scenario.wording.network import connect, connect_matrix
 
 
 @pytest.mark.parametrize(

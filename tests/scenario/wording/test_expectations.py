@@ -3,8 +3,6 @@
 import pytest
 
 from k8scourse.checking import keywords  # noqa: F401 (Importing it declares the keywords.)
-from k8scourse.checking.wording.expectations import describe_actual, describe_expected
-from k8scourse.checking.wording.responses import output
 from k8scourse.kube.machinery.yaml import read_documents
 from k8scourse.scenario.findings import (
     AccessReviewResult,
@@ -16,6 +14,8 @@ from k8scourse.scenario.findings import (
     Observed,
     PodUnbound,
 )
+from k8scourse.scenario.wording.expectations import describe_actual, describe_expected
+from k8scourse.scenario.wording.responses import output
 
 
 def wanted(notation: str) -> FailedExpectation:

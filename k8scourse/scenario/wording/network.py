@@ -4,10 +4,10 @@ from collections.abc import Sequence
 
 from k8scourse.analysis.policies.bounds import ANOTHER_POD, NAME_LABEL, NEW_NAMESPACE, OTHER_VALUE
 from k8scourse.analysis.reasons.words import endpoint_phrase
-from k8scourse.checking.wording.fields import Argument
 from k8scourse.kube.networking.policies.endpoints import POD, Endpoint, Labels
 from k8scourse.kube.networking.policies.verdict import Connection
 from k8scourse.scenario.backend import ConnectionResult
+from k8scourse.scenario.wording.fields import Argument
 
 
 def connect(argument: Argument) -> str | None:

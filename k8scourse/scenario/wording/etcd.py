@@ -2,9 +2,9 @@
 
 from collections.abc import Sequence
 
-from k8scourse.checking.wording.fields import Argument, listed, plain
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.scenario.findings import RaftCommits
+from k8scourse.scenario.wording.fields import Argument, listed, plain
 
 
 def ok(argument: Argument) -> str | None:

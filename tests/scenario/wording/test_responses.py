@@ -2,8 +2,8 @@
 
 import pytest
 
-from k8scourse.checking.wording.responses import contrast, describe_output, describe_run
 from k8scourse.scenario.findings import CommandOutput
+from k8scourse.scenario.wording.responses import contrast, describe_output, describe_run
 
 
 @pytest.mark.parametrize(

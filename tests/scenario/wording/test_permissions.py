@@ -2,8 +2,8 @@
 
 import pytest
 
-from k8scourse.checking.wording.permissions import can_i, can_request, review_command
 from k8scourse.scenario.findings import FailedExpectation
+from k8scourse.scenario.wording.permissions import can_i, can_request, review_command
 
 REVIEW = {"user": "ann", "verb": "get", "resource": "pods", "allowed": True}
 ROBOT = "system:serviceaccount:ci:robot"

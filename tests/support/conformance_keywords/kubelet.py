@@ -16,12 +16,38 @@ from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.findings import Observed
 from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, action, expectation
 from k8scourse.scenario.response import ActionResponse
+from k8scourse.scenario.schemas import (
+    COUNT,
+    DURATION,
+    FLAG,
+    INTEGER,
+    TEXT_LIST,
+    each,
+    fields,
+    list_of,
+)
 from k8scourse.scenario.values import nanoseconds
 
 _MERGE_PATCH = "application/merge-patch+json"
+_IMAGE = fields(
+    "id size last_used first_detected",
+    size=COUNT,
+    **each("last_used first_detected", DURATION),
+    **each("in_use pinned", FLAG),
+)
+_CONTAINER = fields("id pod container created", created=DURATION, pod_deleted=FLAG)
 
 
-@action("kubelet.collect_images")
+@action(
+    "kubelet.collect_images",
+    "",
+    fields(
+        "now capacity available images",
+        **each("now min_age max_age", DURATION),
+        **each("capacity available high low", COUNT),
+        images=list_of(_IMAGE),
+    ),
+)
 def collect_images(context: ScenarioContext, argument: Mapping[str, Any]) -> None:
     """Run one image garbage collection pass for a kubelet started at 0s. Warnings are recorded as Node events."""
     policy = ImageGCPolicy(
@@ -74,7 +100,9 @@ def _record_node_warning(context: ScenarioContext, reason: str, message: str) ->
         raise UndefinedNameError(f"the event was {answer}")
 
 
-@action("kubelet.collect_containers")
+@action(
+    "kubelet.collect_containers", "", fields("dead", per_container=INTEGER, max_total=INTEGER, dead=list_of(_CONTAINER))
+)
 def collect_containers(context: ScenarioContext, argument: Mapping[str, Any]) -> None:
     """Run one container garbage collection pass over the given dead containers."""
     policy = ContainerGCPolicy(argument.get("per_container", 1), argument.get("max_total", -1))
@@ -95,21 +123,21 @@ def _image_gc_result(context: ScenarioContext) -> ImageCollection:
     return found
 
 
-@expectation("kubelet.images_removed")
+@expectation("kubelet.images_removed", "", TEXT_LIST)
 def images_removed(context: ScenarioContext, argument: Any) -> UnmetExpectation | None:
     """Check which images were removed, in order."""
     ids = [one.image.id for one in _image_gc_result(context).removed]
     return None if ids == argument else UnmetExpectation(Observed(ids))
 
 
-@expectation("kubelet.bytes_freed")
+@expectation("kubelet.bytes_freed", "", COUNT)
 def bytes_freed(context: ScenarioContext, argument: Any) -> UnmetExpectation | None:
     """Check the total size of the removed images."""
     freed = _image_gc_result(context).freed
     return None if freed == argument else UnmetExpectation(Observed(freed))
 
 
-@expectation("kubelet.containers_left")
+@expectation("kubelet.containers_left", "", TEXT_LIST)
 def containers_left(context: ScenarioContext, argument: Any) -> UnmetExpectation | None:
     """Check which dead containers remain, in any order."""
     found = context.found.get("kubelet.containers")
@@ -119,7 +147,7 @@ def containers_left(context: ScenarioContext, argument: Any) -> UnmetExpectation
     return None if sorted(ids) == sorted(argument) else UnmetExpectation(Observed(ids))
 
 
-@expectation("kubelet.pull_backoff")
+@expectation("kubelet.pull_backoff", "", fields("failures equals", failures=COUNT, equals=list_of(DURATION)))
 def pull_backoff(context: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation | None:
     """Check the image pull backoff after each successive failure."""
     waits = [pull_back_off(failure) for failure in range(1, argument["failures"] + 1)]
@@ -128,7 +156,7 @@ def pull_backoff(context: ScenarioContext, argument: Mapping[str, Any]) -> Unmet
     return UnmetExpectation(Observed([format_duration(wait) for wait in waits]))
 
 
-@action("fail_pods")
+@action("fail_pods", "", fields("selector", "namespace reason"))
 def fail_pods(context: ScenarioContext, argument: Mapping[str, Any]) -> ActionResponse:
     """Set the selected pods to Failed. Return the first error response, or else the last response."""
     namespace = {"namespace": argument["namespace"]} if "namespace" in argument else {}

@@ -11,23 +11,33 @@ from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.failure_reasons import failure_reason
 from k8scourse.scenario.findings import Observed
 from k8scourse.scenario.keywords import UnmetExpectation, expectation
+from k8scourse.scenario.schemas import (
+    DURATION,
+    TEXT_LIST,
+    fields,
+)
 from k8scourse.scenario.values import nanoseconds
 
 
-@expectation("duration_text")
+@expectation("duration_text", "", fields("duration equals", duration=DURATION))
 def duration_text(_: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation | None:
     found = human_duration(nanoseconds(argument["duration"]))
     return None if found == argument["equals"] else UnmetExpectation(Observed(found))
 
 
-@expectation("cron_next")
+@expectation(
+    "cron_next",
+    "",
+    fields("schedule after next", "timeZone", next=TEXT_LIST),
+    reasons={"cron_invalid": "the schedule is invalid: {error}"},
+)
 def cron_next(_: ScenarioContext, argument: Mapping[str, Any]) -> UnmetExpectation | None:
     """Check the next run times of a schedule. An empty list means that it never runs."""
     expected = [format_time(parse_time(text)) for text in argument["next"]]
     try:
         found = _cron_times(argument, max(len(expected), 1))
     except (CronError, TimeZoneError) as error:
-        return UnmetExpectation(failure_reason("schedule_invalid", error=str(error)))
+        return UnmetExpectation(failure_reason("cron_invalid", error=str(error)))
     return None if found == expected else UnmetExpectation(Observed(found))
 
 

@@ -1,8 +1,8 @@
 """Describes expectations about images and containers."""
 
-from k8scourse.checking.wording.fields import Argument, plain
-from k8scourse.checking.wording.objects import BOUNDS
 from k8scourse.kube.machinery.text import pluralize
+from k8scourse.scenario.wording.fields import Argument, plain
+from k8scourse.scenario.wording.objects import BOUNDS
 
 _SHELL = {True: "the image has a shell", False: "the image has no shell"}
 

@@ -2,8 +2,8 @@
 
 import pytest
 
-from k8scourse.checking.wording.etcd import committed, describe_commits
 from k8scourse.scenario.findings import RaftCommits
+from k8scourse.scenario.wording.etcd import committed, describe_commits
 
 
 @pytest.mark.parametrize(

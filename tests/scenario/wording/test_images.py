@@ -2,7 +2,7 @@
 
 import pytest
 
-from k8scourse.checking.wording import images
+from k8scourse.scenario.wording import images
 
 RUNNING = {"pod": "a", "state": "running"}
 

@@ -1,0 +1,1 @@
+"""Describes expectations, and what was found instead, in sentences for feedback."""
