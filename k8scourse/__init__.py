@@ -75,6 +75,7 @@ _EXPORTS = {
     "UnknownResultError": "k8scourse.kube.machinery.unknown",
     "Watch": "k8scourse.kube.client.watches",
     "Workspace": "k8scourse.host.workspace",
+    "expect": "k8scourse.expect",
 }
 """The module of each public name."""
 

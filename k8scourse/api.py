@@ -41,6 +41,9 @@ class Cluster(BaseCluster):
         <Cluster 2026-01-01T00:00:00Z nodes=3 pods=2 seed=0>
     """
 
+    starting_state: Cluster | None = None
+    """In a task, the cluster before the answer, which `expect` compares with. Forks share it, so do not change it."""
+
     @cached_property
     def tried_changes(self) -> deque[TriedChange]:
         """The result of the last `course what-if` in a shell of this cluster, which a workbench draws."""

@@ -94,7 +94,7 @@ class AnswerBackend(ClusterBackend):
     def fork(self, phase: PollingPhase | None = None) -> Self:
         """Return an independent fork with the same limits, which applies any *phase* when load first arrives."""
         clone = super().fork()
-        clone.start = self.start
+        clone.start = clone.cluster.starting_state = self.start
         clone.deployed = self.deployed
         clone.pending_phase = phase or self.pending_phase
         clone.learners_keys = self.learners_keys

@@ -75,6 +75,7 @@ class Properties(TypedDict, total=False):
     has_response: bool
     checks_response: bool
     fills: bool
+    needs_start: bool | Callable[[Any], bool]
     configure: Callable[[dict[str, Any]], dict[str, Any]]
     words: Callable[[Any], str | None]
     reasons: Mapping[str, str | list[str]]
@@ -101,6 +102,7 @@ class Keyword:
         has_response: This action can fail, and its response becomes the most recent one.
         checks_response: This expectation checks the most recent response, unless `of` names another.
         fills: Placeholders in the argument of this action are replaced. Scripts and files have a syntax of their own.
+        needs_start: This expectation compares the cluster with its starting state. This may depend on the argument.
         configure: Returns the cluster configuration that a scenario with this action needs.
         words: Returns a clause with what an argument expects, or None if that has no plain words.
         reasons: The words for each code of `failure_reason` that its handler gives.
@@ -122,6 +124,7 @@ class Keyword:
     has_response: bool = False
     checks_response: bool = False
     fills: bool = True
+    needs_start: bool | Callable[[Any], bool] = False
     configure: Callable[[dict[str, Any]], dict[str, Any]] = lambda config: config
     words: Callable[[Any], str | None] = lambda _: None
     reasons: Mapping[str, str | list[str]] = field(default_factory=dict)

@@ -14,13 +14,15 @@ _OPENING = """\
 # Python API
 
 This page lists what you can import from k8scourse. For examples, begin with [these recipes](cookbook.md) or the
-[widget gallery](widgets.md).
+[widget gallery](widgets.md). The functions of `k8scourse.expect` are the
+[expectations of goals](keywords.md#in-python).
 
 The site that `make docs` builds shows the arguments, results and errors of each name below its table.
 If you are reading the Markdown file, ask Python for them, as in `help(Cluster)`."""
 
 MODULES = (
     "k8scourse",
+    "k8scourse.expect",
     "k8scourse.widgets",
     "k8scourse.views",
     "k8scourse.views.access",

@@ -145,6 +145,7 @@ def _missing_connection(network: ClusterNetwork, connection: Connection, directi
     "permissions",
     "{required: [{subject: user kim, cluster_role: view}]}",
     {**fields(required=list_of(_GRANT), permitted=list_of(_GRANT)), "minProperties": 1},
+    needs_start=lambda argument: "permitted" in argument,
     is_about_settings=True,
     depends_on=RBAC_KINDS,
     words=lambda _: "RBAC grants the required permissions and no others",

@@ -23,6 +23,7 @@ _PAUSE = matching("^([0-9]+[hms])+$")
     "probe",
     "{kind: Deployment, name: web, type: liveness}",
     fields("kind name type", "namespace", type=_PROBE, succeeds=FLAG, no_slower=FLAG, begins_within=COUNT),
+    needs_start=lambda argument: bool(argument.get("no_slower")),
     reasons={
         "probe_missing": "the {title} has no {probe} probe",
         "probe_blind": "the {probe} probe of the {title} succeeds even if its program is stuck",
@@ -136,6 +137,7 @@ def schedule(context: ScenarioContext, argument: Argument) -> UnmetExpectation |
     "kept",
     "{kind: Pod, selector: app=web}",
     fields("kind selector", "namespace"),
+    needs_start=True,
     is_symptom=True,
     reasons={"original_gone": "the original {title} is gone"},
 )

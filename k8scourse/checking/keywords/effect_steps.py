@@ -58,6 +58,7 @@ class FoundEffect:
     "effects",
     "{kind: Deployment, name: api, has: {variable: {MODE: live}}}",
     fields("kind name has", "namespace container", has=_HAS, no_other=list_of(choice(*_LISTED))),
+    needs_start=lambda argument: "only_in_secret" in argument["has"],
     is_about_settings=lambda argument: "completed" not in argument["has"],
     reasons={
         "effect_differs": "in the {title}, {effect}",

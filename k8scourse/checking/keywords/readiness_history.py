@@ -20,6 +20,7 @@ from k8scourse.scenario.wording.fields import Argument
     "ready_pods",
     "{selector: app=db, at_least: 2}",
     fields("selector", "namespace", at_least=COUNT, at_most=COUNT),
+    needs_start=True,
     is_symptom=True,
     words=objects.ready_pods,
     reasons={"ready_pods_out_of_bounds": "the number of ready Pods was {count} at one point"},

@@ -195,6 +195,7 @@ def on_volume(context: ScenarioContext, counts: Argument) -> UnmetExpectation | 
     "not_in_layers",
     "tulip-42",
     {**TEXT, "minLength": 1},
+    needs_start=True,
     is_symptom=True,
     is_about_settings=True,
     reasons={"text_in_layer": "a layer of the image still has a confidential file"},

@@ -64,6 +64,7 @@ def fail_node(context: ScenarioContext, argument: Argument) -> None:
     "failed_requests",
     "{at_most: 0}",
     fields("at_most", at_most=COUNT),
+    needs_start=True,
     is_symptom=True,
     visits_shop=True,
     counts_requests=True,
