@@ -66,7 +66,6 @@ _UNTIL_TERMINAL = """async (target) => {
     return (performance.now() - start) / 1000;
 }"""
 _SPARE = """() => [...jupyterapp.serviceManager.sessions.running()].find(({ name }) => name === 'Next lesson')"""
-_HAS_WARM_KERNELS = """() => document.getElementById('jupyter-config-data').text.includes('k8scourseWarmKernels')"""
 _AWAIT_KERNEL = """async (model) => {
     const kernel = jupyterapp.serviceManager.kernels.connectTo({ model, handleComms: false });
     for (const _ of [1, 2]) await kernel.requestExecute({ code: '', silent: true }).done;
@@ -120,11 +119,8 @@ def walk(page: Page, chapter: int, lab: Lab | None = None) -> list[Step]:
     """Take the STEPS in a chapter."""
     page.bring_to_front()
     lesson = take_step(page, page.evaluate(_FIRST_LESSON, chapter), lab)
-    if page.evaluate(_HAS_WARM_KERNELS):
-        time.sleep(SPARE_DELAY_SECONDS)
-    else:
-        spare = page.wait_for_function(_SPARE, polling=500).json_value()
-        page.evaluate(_AWAIT_KERNEL, spare["kernel"])  # The first request may overtake its warm-up.
+    spare = page.wait_for_function(_SPARE, polling=500).json_value()
+    page.evaluate(_AWAIT_KERNEL, spare["kernel"])  # The first request may overtake its warm-up.
     page.locator(".k8s-ending button").first.wait_for(state="attached")  # The last cell is rendered last.
     task = take_step(page, "Start", lab)
     following = take_step(page, "Next:", lab)

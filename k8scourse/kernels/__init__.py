@@ -21,9 +21,7 @@ def _load_jupyter_server_extension(server: Any) -> None:
         return
     from k8scourse.kernels.provisioner import use_warm_kernels
 
-    if use_warm_kernels(server.kernel_manager):
-        # With this option, the page starts no spare kernel.
-        server.web_app.settings.setdefault("page_config_data", {})["k8scourseWarmKernels"] = "true"
+    use_warm_kernels(server.kernel_manager)
 
 
 def _jupyter_server_extension_points() -> list[dict[str, str]]:

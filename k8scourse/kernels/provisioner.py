@@ -24,18 +24,17 @@ _MAX_FORK_SECONDS = 45
 """This includes the start of the warm process. Jupyter gives a kernel 60 seconds."""
 
 
-def use_warm_kernels(owner: Any = None) -> bool:
-    """Start the warm process, and make Jupyter use it. Return False if the configuration names another provisioner.
+def use_warm_kernels(owner: Any = None) -> None:
+    """Start the warm process, and make Jupyter use it, unless the configuration names another provisioner.
 
     *owner* is the Jupyter object that has the configuration.
     """
     factory = KernelProvisionerFactory.instance(parent=owner)
     if factory.default_provisioner_name not in ("local-provisioner", _NAME):
-        return False
+        return
     factory.provisioners[_NAME] = EntryPoint(_NAME, f"{__name__}:{WarmProvisioner.__name__}", factory.GROUP_NAME)
     factory.default_provisioner_name = _NAME
     _warm_process()
-    return True
 
 
 class WarmProcess:

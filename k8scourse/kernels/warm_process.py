@@ -19,12 +19,23 @@ import ipywidgets
 from ipykernel.kernelapp import IPKernelApp
 
 from k8scourse.api import Cluster
+from k8scourse.tasks.shop_stage import FIRST_VISITS, visitors_of
 from k8scourse.widgets.warm_up import warm_up
 
+_MODULES = (
+    *("ipykernel.debugger", "IPython.core.debugger", "pdb", "sqlite3", "webencodings"),
+    *(f"k8scourse.widgets.{name}" for name in ("magics", "mechanisms", "policy_graph", "storage_map")),
+    *(f"k8scourse.kube.addons.{name}" for name in ("aws_ebs_csi_driver", "keda", "minikube")),
+)
+"""Imported on first use by IPython, by the pictures and by the lessons' clusters."""
 _COMMANDS = """
-kubectl create deployment web --image=nginx --dry-run=client -o yaml | kubectl apply -f -
-kubectl expose deployment web --port=80
+kubectl create deployment web --image=photo-shop:1.0 --dry-run=client -o yaml | kubectl apply -f -
+kubectl expose deployment web --port=80 --target-port=8080
+kubectl run client --image=busybox -- sleep infinity
+kubectl label pod client app=client
+kubectl wait --for=condition=Ready pods --all
 kubectl rollout status deployment/web
+kubectl exec client -- wget -qO- http://web
 kubectl describe pods
 kubectl get all
 """
@@ -59,10 +70,14 @@ def main(channel: socket.socket, lifeline: int) -> None:
 
 
 def _load() -> None:
-    for module in ("ipykernel.debugger", "k8scourse.widgets.magics"):
+    """Do once what the opening of every lesson does. It reads no course, because each kernel may have another one."""
+    for module in _MODULES:
         import_module(module)
     warm_up()
-    Cluster.from_config({"nodes": 1}).terminal().transcript(_COMMANDS)
+    cluster = Cluster.from_config({"nodes": 1, "start_delays": True})
+    cluster.terminal().transcript(_COMMANDS)
+    cluster.control.set_visitors(visitors_of("http://web"))
+    cluster.run(FIRST_VISITS)
 
 
 def _version(path: Path) -> int | None:

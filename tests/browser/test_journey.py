@@ -13,7 +13,7 @@ from pathlib import Path
 from typing import Any
 
 import pytest
-from playwright.sync_api import Page, Route, expect
+from playwright.sync_api import Page, expect
 
 from k8scourse import __version__
 from k8scourse.content.current_outline import course_outline
@@ -507,12 +507,7 @@ def test_tab_neither_stops_behind_pinned_goals_nor_skips_them(page: Page, course
 
 
 @pytest.mark.long
-def test_without_warm_kernels_next_takes_over_one_that_was_started_meanwhile(page: Page, course_lab: Lab) -> None:
-    def rename_option(route: Route) -> None:
-        response = route.fetch()
-        route.fulfill(response=response, body=response.text().replace("k8scourseWarmKernels", "unused"))
-
-    page.route(re.compile(r"/lab(/tree/.*)?(\?.*)?$"), rename_option)
+def test_next_takes_over_the_kernel_that_was_started_while_the_learner_read(page: Page, course_lab: Lab) -> None:
     find_spare = (
         "[...jupyterapp.serviceManager.sessions.running()].find(({ path }) => path.includes('pods-and-manifests'))"
     )

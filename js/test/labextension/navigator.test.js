@@ -209,16 +209,15 @@ describe("the navigator", () => {
     assert.deepEqual(running(), []);
   });
 
-  for (const option of ["hubPrefix", "k8scourseWarmKernels"])
-    test(`a server with ${option} has no spare kernel`, async (context) => {
-      PageConfig.setOption(option, "/hub/");
-      context.after(() => PageConfig.setOption(option, ""));
-      const { app, open } = await startLab();
-      const lesson = await open("01-run");
-      await elapse(10000);
-      assert.equal(kernelOf(lesson).asked("warm_up_task").length, 1);
-      assert.deepEqual(app.serviceManager.sessions.running(), []);
-    });
+  test("a hub has no spare kernel", async (context) => {
+    PageConfig.setOption("hubPrefix", "/hub/");
+    context.after(() => PageConfig.setOption("hubPrefix", ""));
+    const { app, open } = await startLab();
+    const lesson = await open("01-run");
+    await elapse(10000);
+    assert.equal(kernelOf(lesson).asked("warm_up_task").length, 1);
+    assert.deepEqual(app.serviceManager.sessions.running(), []);
+  });
 
   test("one spare kernel is prepared, for the lesson after the open one", async () => {
     const { app, open } = await startLab();

@@ -1,4 +1,4 @@
-import { PageConfig, PathExt } from "@jupyterlab/coreutils";
+import { PathExt } from "@jupyterlab/coreutils";
 import { magicLine } from "../cells/sources.js";
 import { isOnHub } from "../hosting/hub.js";
 import { isStaticSite } from "../hosting/static-site.js";
@@ -17,7 +17,7 @@ const MIN_MEMORY_GB = 4;
 export const isSpare = ({ name }) => name === NAME;
 
 /**
- * Starts the kernel of the next lesson while the learner reads, unless the server can fork one at once.
+ * Starts the kernel of the next lesson while the learner reads. Even a forked kernel has yet to create its cluster.
  * JupyterLab finds it by the notebook's path.
  */
 export class SpareKernel {
@@ -58,7 +58,7 @@ export class SpareKernel {
     const task = await this.#firstLine(context.path, "task");
     if (task) await protocolOf(session.kernel).ask("warm_up_task", { task });
     // A hub would need the memory of a second kernel for each learner.
-    if (request !== this.#lastRequest || isOnHub() || PageConfig.getOption("k8scourseWarmKernels")) return;
+    if (request !== this.#lastRequest || isOnHub()) return;
     if (isSpare(session)) await session.setName(PathExt.basename(session.path));
     await this.#sessions.refreshRunning();
     if (!path || [...this.#sessions.running()].some((other) => other.path === path)) return;
