@@ -49,3 +49,7 @@ def test_equal_lines_make_one_grid(rows: list[list[str]]) -> None:
     second = first + max(len(row[1]) for row in rows) + 2
     for row, line in zip(rows, lines, strict=True):
         assert line == f"{row[0].ljust(first)}{row[1]}".ljust(second) + row[2]
+
+
+def test_a_table_can_have_thousands_of_columns() -> None:
+    assert page("a\t" * 2000 + "\n" + "bb\t" * 2000 + "\n") == "a   " * 2000 + "\n" + "bb  " * 2000 + "\n"

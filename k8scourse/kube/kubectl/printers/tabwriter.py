@@ -35,6 +35,9 @@ class _Aligner:
 
     def format(self, start: int, end: int, widths: list[int]) -> list[str]:
         """The lines from *start* to *end*, given the *widths* of the columns to the left."""
+        # The columns that all lines have need no recursion, whose depth is too limited for a wide table.
+        shared = min(map(len, self._lines[start:end])) - 1
+        widths = [*widths, *(self._width(column, start, end) for column in range(len(widths), shared))]
         column, written, current = len(widths), [], start
         while current < end:
             # Lines without this column are written with the enclosing block.
