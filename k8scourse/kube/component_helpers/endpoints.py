@@ -22,8 +22,7 @@ def selects(service: Mapping[str, Any], labels: Mapping[str, str] | None) -> boo
     selector = service["spec"].get("selector")
     if not selector:
         return False
-    found = labels or {}
-    return all(found.get(name) == value for name, value in selector.items())
+    return selector.items() <= (labels or {}).items()
 
 
 def belongs_in_endpoints(pod: Mapping[str, Any], *, include_terminating: bool) -> bool:

@@ -27,22 +27,29 @@ class ImageLocality(Plugin):
         """Return a score from 0 (23 MiB or less) to 100 (1000 MiB per container or more)."""
         total = 0
         nodes = len(state.snapshot.nodes)
-        if node.node.get("status", {}).get("images"):
-            sizes = image_sizes(node.node["status"]["images"])
-            for image in pod.traits.images:
-                if image in sizes:
-                    # Discount images that few nodes have, so that pods do not all land on the same node.
-                    total += int(sizes[image] * (state.snapshot.images[image] / nodes))
+        sizes = _sizes_on(node, pod)
+        for image in pod.traits.images:
+            if image in sizes:
+                # Discount images that few nodes have, so that pods do not all land on the same node.
+                total += int(sizes[image] * (state.snapshot.images[image] / nodes))
         highest = MAX_CONTAINER_THRESHOLD * pod.traits.container_count
         total = min(max(total, MIN_THRESHOLD), highest)
         return MAX_NODE_SCORE * (total - MIN_THRESHOLD) // (highest - MIN_THRESHOLD)
 
     def group(self, state: CycleState, pod: PodInfo, node: NodeInfo) -> Hashable:
         """Group nodes by the sizes of the pod's images on them."""
-        images = node.node.get("status", {}).get("images")
-        if not images:
+        sizes = _sizes_on(node, pod)
+        if not sizes:
             return None
-        sizes = image_sizes(images)
         # The rest of the formula is the same for all nodes.
         found = tuple(sizes.get(image) for image in pod.traits.images)
         return found if any(size is not None for size in found) else None
+
+
+def _sizes_on(node: NodeInfo, pod: PodInfo) -> dict[str, int]:
+    """Return the bytes by name of those images on a node that the pod may use."""
+    images = node.node.get("status", {}).get("images")
+    if not images:
+        return {}
+    names = {*pod.traits.images, *(image.removesuffix(":latest") for image in pod.traits.images)}
+    return image_sizes([image for image in images if not names.isdisjoint(image.get("names") or ())])
