@@ -75,3 +75,16 @@ def test_the_right_numbers_of_workers_are_those_at_which_keda_arrives():
         cluster.apply(SCALER.format(**case["settings"]))
         cluster.run("2m")
         assert cluster.get("deployment", "worker")["spec"]["replicas"] == workers, case
+
+
+def test_a_replaced_number_of_workers_leaves_the_length_of_the_queue_as_it_is():
+    cluster = Cluster(nodes=1, addons=["keda"])
+    cluster.replace_decision("workers", lambda queue, settings: 3)
+    cluster.kubectl("create deployment worker --image=nginx --replicas=0", check=True)
+    cluster.set_metric(kind="ScaledObject", name="worker", value=7)
+    cluster.apply(SCALER.format(minimum=0, maximum=5, target=10, activation=0))
+    cluster.run("2m")
+    assert cluster.get("deployment", "worker")["spec"]["replicas"] == 3
+    reasons = cluster.view.journal.all_open(cluster.view.now)
+    assert {reason.facts.get("messages") for reason in reasons} - {None} == {7}
+    assert "queue length" not in str(cluster.explain("hpa/keda-hpa-worker"))  # It gets 3 times the target.

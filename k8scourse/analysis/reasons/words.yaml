@@ -885,7 +885,7 @@ hpa_scales:
     - "{falls_back:if}A trigger keeps failing. With its `fallback`, the result is {proposed:count Pod}."
     - "Of {metrics} metrics, `{largest}` asks for the most: {proposed:count Pod}."
     - Usage is {percent}% of the requests, and the target is {target_percent}%.
-    - &reading ["The queue has {messages:count message}.", "{is_empty:if}The queue is empty.", "The metric is {value:g}."]
+    - &reading ["The queue length is {messages}.", "{is_empty:if}The queue is empty.", "The metric is {value:g}."]
     - At {per_pod:g} for each Pod, that calls for {proposed:count Pod}.
     - "{follows_usage:if}That calls for {proposed:count Pod}."
     - "{is_other_metric:if}The metric calls for {proposed:count Pod}."

@@ -331,7 +331,9 @@ class _Reconciliation:
                 return ReconcileResult(0, 0, 0, "")
             scale = self._scale()
             result = self._decide(scale)
-            reason = result_reason(self._autoscaler, result, self._scaled_object())
+            owner = self._scaled_object()
+            is_measured = owner is None or "workers" not in self._controller.engine.decisions
+            reason = result_reason(self._autoscaler, result, owner, is_measured=is_measured)
             if result.decided != result.current:
                 self._rescale(scale, result, reason)
         except _AbortReconcile:

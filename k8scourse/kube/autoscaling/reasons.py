@@ -20,8 +20,11 @@ _STEPS = (
 """The facts that are empty unless the calculation has that step."""
 
 
-def result_reason(autoscaler: Object, result: ReconcileResult, owner: Object | None) -> Reason:
-    """Return why an HPA scales or does not. *owner* is the ScaledObject that has created it, if any."""
+def result_reason(autoscaler: Object, result: ReconcileResult, owner: Object | None, *, is_measured: bool) -> Reason:
+    """Return why an HPA scales or does not. *owner* is the ScaledObject that has created it, if any.
+
+    Unless *is_measured*, the external metric stands for a replaced decision, and its value is no queue's length.
+    """
     if result.decided != result.current:
         code = Code.HPA_SCALES
     elif not (result.current or result.metrics):
@@ -31,12 +34,12 @@ def result_reason(autoscaler: Object, result: ReconcileResult, owner: Object | N
     else:
         code = Code.HPA_SATISFIED
     facts: dict[str, Any] = dict.fromkeys(_STEPS)
-    facts |= _metric_facts(autoscaler, result, owner or autoscaler) | _limit_facts(result)
+    facts |= _metric_facts(autoscaler, result, owner or autoscaler, is_measured=is_measured) | _limit_facts(result)
     facts |= {"minimum": result.min_replicas, "maximum": result.max_replicas, "decided": result.decided}
     return reason_for(autoscaler, code, result=result, target=autoscaler["spec"]["scaleTargetRef"]["name"], **facts)
 
 
-def _metric_facts(autoscaler: Object, result: ReconcileResult, owner: Object) -> dict[str, Any]:
+def _metric_facts(autoscaler: Object, result: ReconcileResult, owner: Object, *, is_measured: bool) -> dict[str, Any]:
     """Describe the metric that asked for the most Pods."""
     metrics = [(index, metric) for index, metric in enumerate(result.metrics) if isinstance(metric, MetricResult)]
     if not metrics:
@@ -54,7 +57,7 @@ def _metric_facts(autoscaler: Object, result: ReconcileResult, owner: Object) ->
     if proposal.percent is not None and target:
         follows_usage = bool(proposal.replicas) and not (proposal.unready or proposal.missing)
         return facts | {"percent": proposal.percent, "target_percent": target, "follows_usage": follows_usage}
-    if proposal.total is not None:
+    if proposal.total is not None and is_measured:
         measured, per_pod = (amount / 1000 for amount in proposal.total)
         return facts | reading_facts(measured, owner) | {"per_pod": per_pod if measured else None}
     return facts | {"is_other_metric": True}

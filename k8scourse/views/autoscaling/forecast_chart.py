@@ -57,7 +57,7 @@ def _calculation(before: Observation, after: Observation, strategy: CPUScaling |
     elif isinstance(strategy, CPUScaling):
         yield f"ceil({before.ready} ready × {metric:g}% CPU / {strategy.percent}% target) = {recommended}"
     else:
-        yield f"ceil({metric:g} messages / {strategy.per_pod:g} per Pod) = {recommended}"
+        yield f"ceil({metric:g} in the queue / {strategy.per_pod:g} per Pod) = {recommended}"
     if stabilized != recommended:
         yield f"The stabilization window changes the recommendation to {stabilized}."
     if after.pods != stabilized:

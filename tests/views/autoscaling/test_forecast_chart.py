@@ -21,7 +21,7 @@ def test_keda_scales_from_and_to_zero_and_the_hpa_in_between():
     assert events["HPA: 4 → 5 replicas"][1:] == ["The maximum replica count limits the result to 5."]
     assert events["KEDA: 1 → 0 replicas"] == ["The trigger was inactive for the cooldown period of 600 s."]
     assert events["HPA: 5 → 1 replicas"] == [
-        "ceil(0 messages / 10 per Pod) = 0",
+        "ceil(0 in the queue / 10 per Pod) = 0",
         "The minimum replica count limits the result to 1.",
     ]
     ends = {band["name"]: band["end"] for band in chart["bands"]}

@@ -414,9 +414,7 @@ class ScaledObjectController(ScalingController):
             is_unsimulated = isinstance(problem, NoValueError)
         spec = obj["spec"]
         if value is not None and (decide := self.engine.decisions.get("workers")):
-            # The HPA divides by the target, and so arrives at the number that was decided.
-            workers = decide(value, scaler, spec)
-            value, is_active = workers * scaler.target / 1000, workers > 0
+            is_active = decide(value, scaler, spec) > 0
         if not fallback.is_configured(spec):
             return TriggerReading(scaler.metric, value, is_active, error, is_unsimulated=is_unsimulated)
         known = ((self.current(key) or obj).get("status") or {}).get("health") or {}
@@ -557,6 +555,7 @@ class ScaledObjectController(ScalingController):
                 raise _grpc_error(f"error when getting metric values metric:{info.resource} encountered error")
         if not measured:
             raise _grpc_error(f"error when getting metric values no matching metrics found for {info.resource}")
+        measured = [self._as_served(obj, *pair) for pair in zip(requested, measured, strict=True)]
         if is_composite:
             measured = [self._compose(obj, scalers, measured)]
         items = [
@@ -570,6 +569,13 @@ class ScaledObjectController(ScalingController):
             if one.value is not None
         ]
         return {"kind": "ExternalMetricValueList", "apiVersion": EXTERNAL, "metadata": {}, "items": items}
+
+    def _as_served(self, obj: Object, scaler: Scaler, reading: TriggerReading) -> TriggerReading:
+        """Return the reading, or the value from which the HPA arrives at what a replaced decision has chosen."""
+        decide = self.engine.decisions.get("workers")
+        if decide is None or reading.value is None or reading.falls_back:
+            return reading
+        return reading._replace(value=decide(reading.value, scaler, obj["spec"]) * scaler.target / 1000)
 
     def _cached(self, key: Key, scaler: Scaler) -> TriggerReading | None:
         """Return the last polled value if the trigger sets useCachedMetrics, otherwise None."""

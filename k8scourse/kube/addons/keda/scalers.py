@@ -245,9 +245,7 @@ def read(scaler: Scaler, owner: tuple[str, str, str], context: ScalerContext) ->
     elif scaler.type == "redis" and (length := _redis_list_length(scaler.values, context)) is not None:
         value = float(length)
     else:
-        kind, _, name = owner
-        how = f'cluster.set_metric(kind="{kind}", name="{name}", trigger={scaler.index}, value=...)'
-        raise NoValueError(f"the {scaler.type} scaler has no simulated value; only Python can set one, with {how}")
+        raise NoValueError(f"the {scaler.type} scaler has no simulated value, because its source is not simulated")
     return value, value > scaler.activation
 
 
