@@ -4,9 +4,10 @@
 #     tools/checks/replay_binder.sh FOLDER [REPOSITORY]
 #
 # It needs Linux on x86-64, Git and micromamba, but no Docker engine. The result is FOLDER/environment and FOLDER/home.
+# The version of repo2docker is the latest, as on mybinder.org. For a BinderHub with another one, set REPO2DOCKER.
 # As on Binder, a commit is built once, and each use starts with the home folder as the build left it.
 set -euo pipefail
-repo2docker=jupyter-repo2docker==2026.12.0
+repo2docker=jupyter-repo2docker==${REPO2DOCKER:-2026.12.0}
 script=$(realpath "$0")
 repository=$(cd "${2:-$(dirname "$0")/../..}" && pwd)
 commit=$(git -C "$repository" rev-parse HEAD)
@@ -42,7 +43,7 @@ in_image() (
 
 # Like a layer of Binder's image, the dependencies are kept until the files that define them change.
 install_dependencies() {
-	layer=layer-$(cat "$script" home/binder/{runtime,requirements}.txt | git hash-object --stdin)
+	layer=layer-$(cat - "$script" home/binder/{runtime,requirements}.txt <<< "$repo2docker" | git hash-object --stdin)
 	if [ -d "$layer" ]; then
 		cp -al "$layer" environment
 		return
@@ -61,7 +62,7 @@ if [ ! -f "$1/built-commit" ]; then
 	touch "$1/built-commit"
 fi
 cd "$1"
-if [ "$(cat built-commit)" = "$commit" ]; then
+if [ "$(cat built-commit)" = "$commit $repo2docker" ]; then
 	echo "Using the existing build of $commit."
 	rm -rf home
 	cp -a built-home home
@@ -73,6 +74,6 @@ else
 	in_image binder/postBuild
 	in_image pip check
 	cp -a home built-home
-	echo "$commit" > built-commit
+	echo "$commit $repo2docker" > built-commit
 fi
 sed 's/.*/Unlike on Binder, & is from PyPI, because its conda package is unavailable./' from-pypi.txt
