@@ -23,7 +23,7 @@ BENCHMARKS := waits growth assigning opening downloads hub lessons tasks editor 
 
 help:
 	@echo "make lab         open the course in JupyterLab"
-	@echo "make check       run lint, and the fast tests in the folders that mirror your changes"
+	@echo "make check       run lint, and the fast tests that your changes can break"
 	@echo "make test        run lint, the fast tests, all notebooks and solutions, and one browser journey"
 	@echo "make release-check"
 	@echo "                 run a sample of what .ci/run leaves out (ONLY=long, fuzz or platforms for one part)"

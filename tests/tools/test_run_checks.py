@@ -1,11 +1,11 @@
-"""`make check` finds the tests of a change. The summary counts every test, and no failure is lost."""
+"""The summary counts every test, and no failure is lost."""
 
 import sys
 from pathlib import Path
 
 import pytest
 
-from tools.checks.run import Check, mirror_folders, run_batches
+from tools.checks.run import Check, run_batches
 
 PASSING = Check("passing", (sys.executable, "-c", "pass"))
 TESTS = """
@@ -69,20 +69,3 @@ def test_a_failure_can_cancel_the_later_batches(
     first = Check("first", (sys.executable, "-c", f"raise SystemExit({exit_code})"))
     assert run_batches([[first], [PASSING]], tmp_path, fail_fast=True) == exit_code
     assert capsys.readouterr().out.splitlines()[-1] == summary
-
-
-@pytest.mark.parametrize(
-    ("changed", "mirror"),
-    [
-        ("k8scourse/kube/scheduler/preemption.py", "tests/kube/scheduler"),
-        ("k8scourse/grading/classroom/template/course.yaml", "tests/grading/classroom"),
-        ("k8scourse/errors.py", "tests"),
-        ("tests/host/test_locks.py", "tests/host"),
-        ("tests/support/grading/classes.py", "tests/grading"),
-        ("tools/checks/run.py", "tests/tools"),
-        ("exercises/etcd/quorum/exercise.yaml", "tests/content"),
-        ("README.md", "tests/repo"),
-    ],
-)
-def test_a_changed_file_is_tested_by_the_nearest_folder_that_mirrors_it(changed: str, mirror: str) -> None:
-    assert set(mirror_folders([Path(changed)])) == {mirror, "tests/repo"}

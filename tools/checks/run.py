@@ -17,7 +17,7 @@ import subprocess
 import sys
 import time
 from collections import Counter
-from collections.abc import Iterable, Sequence
+from collections.abc import Sequence
 from concurrent.futures import FIRST_COMPLETED, ThreadPoolExecutor, wait
 from dataclasses import dataclass
 from pathlib import Path
@@ -27,6 +27,7 @@ from k8scourse.errors import K8sCourseError
 from k8scourse.kube.machinery.text import pluralize
 from tools import ROOT
 from tools.checks import branch_coverage
+from tools.checks.affected import affected_tests, can_change_grades
 from tools.checks.changes import Changes
 
 PROGRESS_SECONDS = 15
@@ -72,30 +73,14 @@ class Result:
         return f"{verdict:<5}{self.name:<20}{self.seconds:4.0f} s  {_totals(self.counts)}{skipped}"
 
 
-def mirror_folders(files: Iterable[Path]) -> list[str]:
-    """Return the folders of tests that mirror *files*, which are relative to the repository.
-
-    If a folder of the package has no mirror, that of its parent takes its place.
-    """
-    folders = {"tests/repo"}  # It is quick, and covers the documents and the configuration.
-    for file in files:
-        top, *inner = file.parent.parts or ("",)
-        if top in ("k8scourse", "tests"):
-            mirror = Path("tests", *(name for name in inner if name != "support"))
-            folders.add(next(one for one in (mirror, *mirror.parents) if (ROOT / one).is_dir()).as_posix())
-        elif top in ("tools", "notebooks"):
-            folders.add(f"tests/{top}")
-        elif top == "exercises":
-            folders.add("tests/content")
-    return sorted(folders)
-
-
 def batches_of_check(folder: Path, changes: Changes) -> list[list[Check]]:
-    """Return the checks of `make check`, and say which folders they test."""
+    """Return the checks of `make check`, and say what they test."""
     files = [path.relative_to(ROOT) for path in changes.files]
-    folders = mirror_folders(files)
-    print(f"Changed files: {len(files)}. Folders to test: {' '.join(folders)}")
-    checks = [Check("mirror-folders", (*_PYTEST, "--exitfirst", *folders))]
+    tests = affected_tests(files)
+    print(f"Changed files: {len(files)}. Tests to run: {' '.join(tests)}")
+    checks = [Check("affected-tests", (*_PYTEST, "--exitfirst", *tests))]
+    if can_change_grades(files):
+        checks.append(Check("solutions", (*_PYTEST, *_NBVAL, "--exitfirst", "exercises")))
     if any(file.suffix == ".js" for file in files):
         checks.append(_js_tests(folder))
     return [[_lint()], checks]
