@@ -1,4 +1,16 @@
-"""The placeholders that take the place of credentials."""
+"""The placeholders that take the place of credentials.
+
+    POSTGRES_PASSWORD: s3cr3t-pw                    POSTGRES_PASSWORD: masked-1
+    message: login with s3cr3t-pw failed     ->     message: login with masked-1 failed
+    TLS_SECRET: shop-tls                            TLS_SECRET: shop-tls
+
+One `Masks` serves a whole export, in two passes. First, the callers ask `is_password` about each named value, and
+replace it with `password`. Equal values get equal placeholders, so two objects that agreed still agree. Then
+`mask_repeats` removes those passwords from texts in which no name gives them away.
+
+A name such as `TLS_SECRET` is only a suspicion, and masking a reference would break the copy of the cluster. Each
+pattern below therefore describes a value that only points to a credential: a variable, a path, a Service or an object.
+"""
 
 import base64
 import hmac

@@ -1,4 +1,17 @@
-"""Finds the working folder that belongs to a notebook or a command."""
+"""Finds the working folder that belongs to a notebook or a command.
+
+A **source** has the original lessons: a clone of this repository, a teacher's course, or a course that was built for
+learners. A **working folder** has a learner's copies of them, and their work. Nothing is saved among the originals.
+
+    k8scourse/                      a source
+      notebooks/pods/               -> k8scourse/work, because this is an original
+      work/                         a working folder
+        notebooks/pods/             -> k8scourse/work, because this copy has a record of its files
+        my-work/
+
+No setting remembers the place, because folders get moved and synchronized. `working_folder` walks up from where it is
+asked, and recognizes each kind of folder by the files that it has.
+"""
 
 import os
 import sys

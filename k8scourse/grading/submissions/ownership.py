@@ -1,6 +1,16 @@
 """Decides whose work each submission is, for every LMS and for plain folders.
 
 A submission that has no certain owner counts for nobody, and leaves everyone pending who may have sent it.
+For example, `grace.zip` has the ID `grace` inside, but Ada's name. It is `Unowned`, and both grades wait for the
+instructor. Giving it to either of them could grade one learner on the work of another.
+
+`Ownership` decides everything when it is created, in three passes:
+
+1. `_place` follows the best evidence that a submission has: its LMS account, else the name of its folder or file, else
+   the ID that was typed into it. The name of a group gives it to all members.
+2. `_place_unidentified_members` rescues a Moodle group whose members' accounts the roster lacks.
+3. `_check_typed_ids` takes back what was placed by a typed ID alone, if the typed name points to a classmate. This
+   comes last, because it needs to know who is still without work.
 """
 
 from collections import defaultdict
