@@ -96,17 +96,29 @@ addons: [minikube]
 wait: 30s
 setup:
 - shell: |
-    kubectl create namespace k1
+    kubectl create namespace k1; kubectl label namespace k1 team=one
     kubectl create configmap old --from-literal=url=Secret123x.example
-    kubectl create secret generic login --from-literal=user=postgres --from-literal=password=Secret123x
+    kubectl create secret generic login --from-literal=user=postgres --from-literal=password=Secret123x \\
+      --from-literal=word=hunter
     kubectl apply -f - <<EOF
     apiVersion: v1
     kind: PersistentVolumeClaim
     metadata: {name: data}
     spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}
     EOF
-    kubectl run old --image=nginx --overrides='{"spec": {"volumes": [
-      {"name": "data", "persistentVolumeClaim": {"claimName": "data"}}]}}'
+    kubectl apply -f - <<EOF
+    apiVersion: v1
+    kind: Pod
+    metadata: {name: old}
+    spec:
+      volumes: [{name: data, persistentVolumeClaim: {claimName: data}}]
+      containers:
+      - name: old
+        image: busybox
+        command: [sh, -c, "mkdir -p /data/db; echo 1 > /data/db/rows; sleep infinity"]
+        volumeMounts: [{name: data, mountPath: /data}]
+    EOF
+    kubectl wait pod/old --for=condition=Ready
 rules: {allow: [{rule: extras}, {kind: Namespace}]}
 """
 LAB_GOALS = """
@@ -125,7 +137,7 @@ goals:
       - {podSelector: {}, ingress: [{from: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: k1}}}]}]}
 - id: secret
   goal: The login has no copy.
-  expect: [{effects: {kind: Secret, name: login, has: {only_in_secret: {user: true, password: true}}}}]
+  expect: [{effects: {kind: Secret, name: login, has: {only_in_secret: {user: true, password: true, word: true}}}}]
 """
 LAB_SOLUTION = """kubectl label namespace k1 access=db
 kubectl apply -f - <<EOF
@@ -161,9 +173,15 @@ def lab(tmp_path_factory):
         ("{tier: live}", "{kubernetes.io/hostname: n2}", {"node": False}),
         ("nodeSelector: {tier: live}", "nodeName: n1", {"node": False}),
         ("mountPath: /data", "mountPath: /data, subPath: fresh", {"volume": True}),
+        ("mountPath: /data", "mountPath: /data, subPath: db", {}),
+        ("{kubernetes.io/metadata.name: k1}", "{team: one}", {"policy": True}),
+        ("{kubernetes.io/metadata.name: k1}", "{team: two}", {"policy": False}),
         ("{kubernetes.io/metadata.name: k1}", "{access: db}", {"policy": True}),
         ("{matchLabels: {kubernetes.io/metadata.name: k1}}", "{}", {"policy": False}),
         ("/var/lib/postgres", "'db://me:Secret123x@db'", {"secret": False}),
+        ("/var/lib/postgres", "'db://me:hunter@db'", {"secret": False}),
+        ("/var/lib/postgres", "'postgres://db/hunter'", {}),
+        ("{name: db}\nspec:\n", "{name: db, annotations: {run: app --password=hunter}}\nspec:\n", {"secret": False}),
         ("{name: db}\nspec:\n", "{name: db, annotations: {old: Secret123x}}\nspec:\n", {"secret": False}),
     ],
 )

@@ -10,7 +10,9 @@ from itertools import product
 from posixpath import normpath
 from typing import Any, NamedTuple
 
+from k8scourse.api import Cluster
 from k8scourse.checking.effects.comparison import effects_of
+from k8scourse.checking.effects.copies import keys_without_copy
 from k8scourse.checking.effects.design import Design
 from k8scourse.checking.effects.jobs import is_completed
 from k8scourse.checking.effects.model import CLAIM, LITERAL, Aspect, Source, Subject, field_effects
@@ -24,7 +26,6 @@ from k8scourse.kube.component_helpers.tolerations import matching_tolerations
 from k8scourse.kube.images.behavior import repository
 from k8scourse.kube.images.reference import short_name
 from k8scourse.kube.kubelet.runtime import all_containers
-from k8scourse.kube.kubelet.sources import CONFIG_MAPS, SECRETS, files_of
 from k8scourse.kube.machinery.fieldpath import MISSING, Path, all_fields, get_path, remove_path, set_path
 from k8scourse.kube.machinery.objects import Object, controller_of
 
@@ -32,7 +33,6 @@ OUTCOMES = ("backends", "route", "completed", "drained", "node_count")
 """The aspects that say what has come of an object. Their cause may lie elsewhere, whereas the others are settings."""
 _UNSTATED = (Aspect.NODES, Aspect.SCHEDULING, Aspect.PRIORITY, Aspect.PROBE_TIME, Aspect.ANY_HOST)
 """Other facts say the same, and do not depend on the cluster."""
-MIN_SECRET_LENGTH = 5
 """A shorter text could occur elsewhere by chance."""
 _MAX_REACTION_SECONDS = 3600
 _WRITABLE = ": writable"
@@ -57,13 +57,14 @@ class Fact(NamedTuple):
 Facts = dict[Fact, Any]
 
 
-def facts_of(design: Design, obj: Object, taints: Sequence[str] = ()) -> Facts:
+def facts_of(design: Design, obj: Object, taints: Sequence[str] = (), start: Cluster | None = None) -> Facts:
     """Return what a stored object does, as JSON values.
 
     Args:
         design: The other objects.
         obj: The object.
         taints: Taints to try its tolerations on, besides those of the nodes.
+        start: The cluster before the answer, to find what the answer has copied from a Secret.
 
     Returns:
         The value of each fact that the object has.
@@ -75,6 +76,8 @@ def facts_of(design: Design, obj: Object, taints: Sequence[str] = ()) -> Facts:
         facts[Fact("taints")] = sorted({*facts[Fact("taints")], *tolerated})
     facts.update(_facts_of_kind(design, obj))
     facts.update(_storage_facts(design, obj))
+    if obj["kind"] == "Secret":
+        facts.update((Fact("only_in_secret", key), is_only) for key, is_only in keys_without_copy(design, obj, start))
     facts.update(_enabled_functions(obj))
     return {fact: value for fact, value in facts.items() if value not in (None, [])}
 
@@ -284,11 +287,6 @@ def _storage_facts(design: Design, obj: Object) -> Iterator[tuple[Fact, Any]]:
     if obj["kind"] in ("ConfigMap", "Secret"):
         for field in ("type", "immutable"):
             yield Fact("setting", field), obj.get(field) or None
-    if obj["kind"] == "Secret":
-        exposed = {text.strip() for text in _plain_texts(design, obj["metadata"]["namespace"])}
-        for key, text in files_of(SECRETS, obj).items():
-            if len(text) >= MIN_SECRET_LENGTH:
-                yield Fact("only_in_secret", key), text.strip() not in exposed
 
 
 def _is_drained(design: Design, node: Object) -> bool:
@@ -308,12 +306,3 @@ def _earlier_images(design: Design, deployment: Object) -> list[str]:
 
 def _images(workload: Object) -> set[str]:
     return {short_name(container["image"]) for container in pod_spec(workload)["containers"]}
-
-
-def _plain_texts(design: Design, namespace: str) -> Iterator[str]:
-    for config_map in design.informers.list(CONFIG_MAPS, namespace):
-        yield from (config_map.get("data") or {}).values()
-    for pod in design.informers.list("pods", namespace):
-        if not is_gone(pod):
-            for container in all_containers(pod):
-                yield from (entry["value"] for entry in container.get("env", ()) if "value" in entry)

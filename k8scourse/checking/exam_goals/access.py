@@ -9,16 +9,16 @@ from typing import Any
 from k8scourse.analysis.access.bounds import Permissions, excess_permission
 from k8scourse.analysis.access.special_verbs import all_rows
 from k8scourse.analysis.access.subjects import SERVICE_ACCOUNT, Subject, subject_of
-from k8scourse.analysis.policies.bounds import ANOTHER_POD, NAME_LABEL, TooComplexError, excess_connection
+from k8scourse.analysis.policies.bounds import ANOTHER_POD, TooComplexError, excess_connection
 from k8scourse.analysis.policies.references import reference_policies
 from k8scourse.checking.answer_cluster import AnswerBackend
 from k8scourse.checking.effects.design import Design
 from k8scourse.checking.exam_goals.judgment import Judgment, Verdict
 from k8scourse.checking.keywords.access_bounds import parse_permissions
+from k8scourse.checking.keywords.doubts import resembles_existing
 from k8scourse.checking.objects import object_id, pod_spec
 from k8scourse.kube.apiserver.authorization.policy import Policy
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.kube.networking.policies.endpoints import Endpoint
 from k8scourse.kube.networking.policies.network import ClusterNetwork
 from k8scourse.kube.networking.policies.rules import DIRECTIONS
 from k8scourse.scenario.wording.network import describe_connection
@@ -48,22 +48,9 @@ def connection_judgments(network: ClusterNetwork, permitted: Entries, faulty: Se
         yield Judgment(Verdict.DOUBTFUL, f"{text}, {_LEFT_OVER}", left_over)
     else:
         ends = [end for end in (own.source, own.destination) if end.name in ("", ANOTHER_POD)]
-        uses_other_labels = ends and all(_has_labels_of_existing_pod(network, end) for end in ends)
+        uses_other_labels = ends and all(resembles_existing(network, end) for end in ends)
         text += ", which concerns only a Pod that does not exist now" if uses_other_labels else ""
         yield Judgment(Verdict.DOUBTFUL if uses_other_labels else Verdict.WRONG, text, policies)
-
-
-def _has_labels_of_existing_pod(network: ClusterNetwork, imagined: Endpoint) -> bool:
-    """Return whether a Pod that does not exist is admitted only because a policy selects a real one by other labels."""
-    namespace_labels = {pair for pair in imagined.namespace_labels.items() if pair[0] != NAME_LABEL}
-    for pod in network.endpoints:
-        if pod.namespace == imagined.namespace:
-            is_similar = bool(imagined.labels)
-        else:
-            is_similar = bool(namespace_labels) and namespace_labels <= pod.namespace_labels.items()
-        if is_similar and imagined.labels.items() <= pod.labels.items():
-            return True
-    return False
 
 
 def permission_judgments(

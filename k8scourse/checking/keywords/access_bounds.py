@@ -94,7 +94,7 @@ def connections(context: ScenarioContext, argument: Argument) -> UnmetExpectatio
             # The cluster has no IPv6, so nothing is required there, but a dual-stack cluster would allow it.
             if extra := excess_connection(network, permitted, directions, with_ipv6=True):
                 example = _excess_connection(network, permitted, extra, directions)
-                doubt = doubt_about_connection(answer_backend(context), extra)
+                doubt = doubt_about_connection(network, extra)
                 example = replace(example, symptom="a connection that the goal forbids is still allowed", doubt=doubt)
                 if not doubt:
                     return UnmetExpectation(example)

@@ -6,15 +6,20 @@ instructor decides.
 
 from typing import Any
 
+from k8scourse.analysis.policies.bounds import NAME_LABEL, NEW_NAMESPACE
 from k8scourse.checking.answer_cluster import AnswerBackend
 from k8scourse.checking.effects.facts import Fact, meets_fact
 from k8scourse.checking.effects.model import CLAIM
 from k8scourse.checking.effects.pods import next_pod
 from k8scourse.kube.component_helpers.node_affinity import required_node_affinity
+from k8scourse.kube.kubelet.kubelet import Kubelet
+from k8scourse.kube.kubelet.runtime import all_containers
 from k8scourse.kube.machinery.labels import SelectorError, parse_selector
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.networking.policies.endpoints import Endpoint
+from k8scourse.kube.networking.policies.network import ClusterNetwork
 from k8scourse.kube.networking.policies.verdict import Connection
-from k8scourse.kube.storage.well_known import PROVISIONED_BY
+from k8scourse.kube.storage.disks import disk_of
 from k8scourse.scenario.wording.fields import Argument
 
 _NODE_LABELS = Fact("scheduling", "required node labels")
@@ -34,30 +39,49 @@ def doubt_about(backend: AnswerBackend, argument: Argument, obj: Object, fact: F
 
 
 def hides_old_files(backend: AnswerBackend, argument: Argument, fact: Fact, found: Any, stated: Any) -> bool:
-    """Return whether a mount is a folder in the stated claim, whose volume may have had files at the start."""
+    """Return whether a mount is a folder in the stated claim, whose volume had files outside it at the start."""
     if fact.aspect != "volume" or found == stated or not meets_fact(fact, found, stated):
         return False
-    kind, name, *_ = stated.split("/")
+    kind, name, *folders = found.split("/")
     namespace, start = argument.get("namespace", "default"), backend.start.view.informers
     claim = backend.cluster.view.informers.get("persistentvolumeclaims", name, namespace) if kind == CLAIM else None
     volume = claim and start.get("persistentvolumes", claim["spec"].get("volumeName", ""))
     if not volume:
         return False
-    is_provisioned = PROVISIONED_BY in volume["metadata"].get("annotations", {})
-    return not is_provisioned or bool(start.pods_with_claim(namespace, name))
+    kubelet = backend.start.fork().view.component(Kubelet)  # Flushing a disk changes the cluster.
+    for pod in start.pods_with_claim(namespace, name):
+        if any(kubelet.queries.assumed_parts(pod, container) for container in all_containers(pod)):
+            return True  # Nobody knows which files that program has written.
+    disks = {disk_of(volume["spec"], node["metadata"]["name"]) or "" for node in start.list("nodes")}
+    kubelet.tools.processes.flush_disks(disks)
+    paths = [path for disk in disks for path in kubelet.tools.processes.disks.read(disk)]
+    return any(path.split("/")[: len(folders)] != folders for path in paths)
 
 
-def doubt_about_connection(backend: AnswerBackend, connection: Connection) -> str:
-    """Return a doubt if a connection is allowed only for a future namespace with a label that the answer has added."""
-    old, new = (
-        {pair for obj in cluster.view.informers.list("namespaces") for pair in obj["metadata"]["labels"].items()}
-        for cluster in (backend.start, backend.cluster)
-    )
+def doubt_about_connection(network: ClusterNetwork, connection: Connection) -> str:
+    """Return a doubt if a connection is allowed only for a future namespace with the labels of an existing one."""
     for end in (connection.source, connection.destination):
-        is_future = backend.cluster.view.informers.get("namespaces", end.namespace) is None
-        if is_future and (added := sorted(end.namespace_labels.items() & (new - old))):
-            return f"The policies select a namespace by `{'='.join(added[0])}`, which another one could get too"
+        if end.namespace.startswith(NEW_NAMESPACE) and resembles_existing(network, end):
+            key, value = min(_own_labels(end))
+            return f"The policies select a namespace by `{key}={value}`, which another one could get too"
     return ""
+
+
+def resembles_existing(network: ClusterNetwork, imagined: Endpoint) -> bool:
+    """Return whether a Pod that does not exist is admitted only because a policy selects a real one by other labels."""
+    homes = {imagined.namespace} if imagined.labels else set()
+    for namespace in network.namespaces:
+        name, labels = namespace["metadata"]["name"], namespace["metadata"].get("labels") or {}
+        if name != imagined.namespace and _own_labels(imagined) and _own_labels(imagined) <= labels.items():
+            homes.add(name)
+    if not imagined.labels:
+        return bool(homes)
+    return any(pod.namespace in homes and imagined.labels.items() <= pod.labels.items() for pod in network.endpoints)
+
+
+def _own_labels(end: Endpoint) -> set[tuple[str, str]]:
+    """Return the labels of a Pod's namespace, apart from the one with its name."""
+    return {pair for pair in end.namespace_labels.items() if pair[0] != NAME_LABEL}
 
 
 def _selects_same_nodes(backend: AnswerBackend, workload: Object, terms: list[str]) -> bool:

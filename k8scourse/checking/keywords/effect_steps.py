@@ -6,7 +6,6 @@ from typing import Any
 
 from k8scourse.checking.answer_cluster import answer_backend
 from k8scourse.checking.effects.commands import Unrunnable
-from k8scourse.checking.effects.copies import embedded_keys
 from k8scourse.checking.effects.design import Design
 from k8scourse.checking.effects.facts import Fact, Facts, facts_of, is_same_fact, meets_fact
 from k8scourse.checking.effects.jobs import self_deleting_jobs
@@ -94,9 +93,8 @@ def _first_unmet(context: ScenarioContext, argument: Argument, meets: _Test) -> 
     if obj is None:
         return missing_object(context, argument)
     backend = answer_backend(context)
-    facts = facts_of(Design(backend.cluster), obj, argument["has"].get("taints") or ())
-    if "only_in_secret" in argument["has"]:
-        facts |= dict.fromkeys(embedded_keys(backend.cluster, backend.start, obj), False)
+    start = backend.start if "only_in_secret" in argument["has"] else None
+    facts = facts_of(Design(backend.cluster), obj, argument["has"].get("taints") or (), start)
     names = [fact.container for fact in facts if fact.aspect == "image"]
     if "container" not in argument:
         names = [container["name"] for container in containers_of(obj)[:1]]
