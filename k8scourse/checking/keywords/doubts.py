@@ -11,6 +11,7 @@ from k8scourse.checking.answer_cluster import AnswerBackend
 from k8scourse.checking.effects.facts import Fact, meets_fact
 from k8scourse.checking.effects.model import CLAIM
 from k8scourse.checking.effects.pods import next_pod
+from k8scourse.checking.rules.files import PLACEHOLDER
 from k8scourse.kube.component_helpers.node_affinity import required_node_affinity
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.kubelet.runtime import all_containers
@@ -20,6 +21,7 @@ from k8scourse.kube.networking.policies.endpoints import Endpoint
 from k8scourse.kube.networking.policies.network import ClusterNetwork
 from k8scourse.kube.networking.policies.verdict import Connection
 from k8scourse.kube.storage.disks import disk_of
+from k8scourse.kube.storage.well_known import PROVISIONED_BY
 from k8scourse.scenario.wording.fields import Argument
 
 _NODE_LABELS = Fact("scheduling", "required node labels")
@@ -49,12 +51,15 @@ def hides_old_files(backend: AnswerBackend, argument: Argument, fact: Fact, foun
     if not volume:
         return False
     kubelet = backend.start.fork().view.component(Kubelet)  # Flushing a disk changes the cluster.
-    for pod in start.pods_with_claim(namespace, name):
+    users = start.pods_with_claim(namespace, name)
+    for pod in users:
         if any(kubelet.queries.assumed_parts(pod, container) for container in all_containers(pod)):
             return True  # Nobody knows which files that program has written.
     disks = {disk_of(volume["spec"], node["metadata"]["name"]) or "" for node in start.list("nodes")}
     kubelet.tools.processes.flush_disks(disks)
-    paths = [path for disk in disks for path in kubelet.tools.processes.disks.read(disk)]
+    paths = {path for disk in disks for path in kubelet.tools.processes.disks.read(disk)}
+    if not users and PROVISIONED_BY in volume["metadata"].get("annotations", {}):
+        paths -= PLACEHOLDER.keys()  # It stands for an application's data, and a new disk has had no application.
     return any(path.split("/")[: len(folders)] != folders for path in paths)
 
 

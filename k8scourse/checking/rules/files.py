@@ -14,7 +14,7 @@ from k8scourse.kube.shell.filesystem import StoredFile
 from k8scourse.kube.shell.tree import File
 from k8scourse.kube.storage.disks import Files, disk_of
 
-_PLACEHOLDER = {"data.db": "This file stands for the data that the application has stored.\n"}
+PLACEHOLDER = {"data.db": "This file stands for the data that the application has stored.\n"}
 _REPLACEABLE = re.compile(r"tmp/|etc/kubernetes/manifests/|var/lib/etcd")
 """Temporary files, and what is moved or replaced during the maintenance of a control plane."""
 
@@ -39,7 +39,7 @@ def add_application_data(cluster: Cluster) -> None:
         for node in informers.list("nodes"):
             disk = disk_of(volume["spec"], node["metadata"]["name"])
             if disk is not None and not any(processes.disks.read(disk)):
-                processes.disks.write(disk, _PLACEHOLDER)
+                processes.disks.write(disk, PLACEHOLDER)
 
 
 def lost_files(footprint: Footprint) -> Iterator[Violation]:
