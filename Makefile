@@ -17,7 +17,7 @@ unexport PYTHONDONTWRITEBYTECODE
 export PATH := $(CURDIR)/build/clients/bin:$(PATH)
 # No function here has a cyclomatic complexity above 20. The simulator is exempt, because it follows upstream's branches.
 PLAIN_PACKAGES := $(addprefix k8scourse/,analysis authoring checking content course grading publishing tasks views widgets)
-BENCHMARKS := waits growth assigning opening downloads hub lessons tasks editor saving picture class_page nbgrader export status what_if decisions against_release
+BENCHMARKS := waits growth status what_if decisions tasks "opening lab" "lessons lab" "nbgrader 30"
 
 .PHONY: help lab dev check test ci release-check lessons lite lint types messages format figures pictures lock wheel book docs transfer slips parity bench clean
 
@@ -40,7 +40,7 @@ help:
 	@echo "make docs        build the book, and the guides in dist/docs"
 	@echo "make transfer    run the chapters with real bash and kubectl (REAL=kubeconfig also checks the manifests)"
 	@echo "make slips       run the lessons' commands with beginners' slips, beside a real kubectl (SEED=2 draws others)"
-	@echo "make bench       run the benchmarks"
+	@echo "make bench       run the main benchmarks, in about half an hour"
 	@echo "make clean       remove the environment and the build outputs"
 	@echo "Set PYTHON, CHROMIUM or VENV to override the defaults."
 

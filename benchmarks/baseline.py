@@ -4,7 +4,6 @@ import compileall
 import os
 import shutil
 import subprocess
-import sys
 import tempfile
 from collections.abc import Iterator
 from contextlib import contextmanager
@@ -27,17 +26,3 @@ def baseline_checkout() -> Iterator[Path]:
         for checkout in (Path(folder), ROOT):
             compileall.compile_dir(checkout / "k8scourse", quiet=1)
         yield Path(folder)
-
-
-def own_program(benchmark: str, name: str) -> list[str]:
-    """Return a command that runs the program *name* of a benchmark, as written in the checkout in which it starts.
-
-    A program that imports undocumented names needs this, because those differ between versions. It runs in a new
-    interpreter, so that the benchmark's own imports do not save it any work.
-    """
-    launcher = f"""
-import os, sys
-from benchmarks.{benchmark} import {name}
-os.execv(sys.executable, [sys.executable, "-c", {name}, *sys.argv[1:]])
-"""
-    return [sys.executable, "-c", launcher]

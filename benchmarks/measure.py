@@ -8,7 +8,6 @@ import time
 from collections.abc import Callable, Sequence
 from dataclasses import dataclass
 from pathlib import Path
-from statistics import median
 
 from benchmarks.baseline import ROOT
 
@@ -83,12 +82,6 @@ def cpu_of_command(words: Sequence[str], folder: Path = ROOT, checkout: Path = R
 def command(folder: Path, line: str, checkout: Path = ROOT) -> float:
     """Run a `k8scourse` command, and return its CPU seconds."""
     return cpu_of_command([sys.executable, "-m", "k8scourse", *line.split()], folder, checkout)
-
-
-def alternately(times: int, measure: Callable[[], float], reference: Callable[[], float]) -> tuple[float, float]:
-    """Return the medians of two measurements that alternate, so that other work on the machine slows both alike."""
-    values, references = zip(*((measure(), reference()) for _ in range(times)), strict=True)
-    return median(values), median(references)
 
 
 def side_by_side(command: Sequence[str], folders: Sequence[Path]) -> list[float]:

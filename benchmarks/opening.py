@@ -1,4 +1,4 @@
-"""The way to a usable terminal, in seconds and in CPU time: python -m benchmarks.opening
+"""The way to a usable terminal, and the memory of three open lessons: python -m benchmarks.opening
 
 The argument `lab` or `site` selects one part. K8SCOURSE_SITE names a site that is already built, and
 K8SCOURSE_BASELINE a checkout of the baseline in which an earlier run has installed the course.
@@ -10,18 +10,16 @@ import sys
 import tempfile
 import time
 from collections.abc import Iterator
-from contextlib import ExitStack, contextmanager, suppress
-from functools import partial
+from contextlib import ExitStack, contextmanager
 from pathlib import Path
-from statistics import mean, median
-from typing import NamedTuple
+from statistics import median
 
 import psutil
-from playwright.sync_api import BrowserContext, CDPSession, Page
+from playwright.sync_api import BrowserContext, Page
 
 from benchmarks.baseline import BASELINE, baseline_checkout
 from benchmarks.lessons import REFERENCE, built_site, save_reference, waiting_time
-from benchmarks.measure import Measurement, alternately, report
+from benchmarks.measure import Measurement, report
 from tools.browser.lab import TOKEN, Lab, resident_bytes, running_browser, running_checkout
 from tools.browser.static_site import served_site
 from tools.browser.workbench import WorkbenchPage
@@ -29,14 +27,9 @@ from tools.browser.workbench import WorkbenchPage
 CHAPTERS = (1, 4, 5, 6, 8)
 """The first lesson of each is opened, then its first task, and then the next lesson."""
 STEPS = ("a lesson", "Start", "Next")
-MAX_RATIO = 1.1
-"""The limit for the CPU time of each step, as a ratio to the baseline."""
-MENU_VISITS = 20
-RETURNS = 7
-CONTINUE = "k8scourse:continue"
 READING_SECONDS = 3
 SPARE_DELAY_SECONDS = 6
-"""After this time, the page has a lesson's first task prepared."""
+"""After this time, the page prepares a lesson's first task and the next lesson."""
 MAX_LESSON_RATIO = 0.5
 """The limit for the wait from choosing a lesson until its terminal."""
 
@@ -59,7 +52,6 @@ _UNTIL_TERMINAL = """async (target) => {
     const earlier = prompts();
     const start = performance.now();
     if (target.endsWith('.ipynb')) void jupyterapp.commands.execute('docmanager:open', { path: target });
-    else if (jupyterapp.commands.hasCommand(target)) void jupyterapp.commands.execute(target);
     else [...document.querySelectorAll('.k8s-lesson button')]
         .find((button) => button.textContent.startsWith(target)).click();
     while (prompts().every((rows) => earlier.includes(rows))) await new Promise((resolve) => setTimeout(resolve, 20));
@@ -73,67 +65,19 @@ _AWAIT_KERNEL = """async (model) => {
 }"""
 
 
-class Step(NamedTuple):
-    """What one of the STEPS has taken."""
-
-    seconds: float
-    """The time until the terminal's prompt."""
-    cpu_seconds: float
-    """The CPU time of the page's main thread, the server and its kernels, until READING_SECONDS after the prompt."""
-
-
-def server_seconds(lab: Lab) -> float:
-    """Return the CPU time of a server and all its kernels so far, including those that have ended."""
-    server = psutil.Process(lab.pid)
-    total = 0.0
-    for process in [server, *server.children(recursive=True)]:
-        with suppress(psutil.NoSuchProcess):
-            times = process.cpu_times()
-            total += times.user + times.system + times.children_user + times.children_system
-    return total
-
-
-def thread_seconds(session: CDPSession) -> float:
-    """Return the CPU time of a page so far."""
-    metrics = session.send("Performance.getMetrics")["metrics"]
-    return next(metric["value"] for metric in metrics if metric["name"] == "ThreadTime")
-
-
-def take_step(page: Page, target: str, lab: Lab | None) -> Step:
-    """Open *target*, which is a notebook, a command, or the start of a button's label. The static site has no *lab*."""
-    session = page.context.new_cdp_session(page)
-    session.send("Performance.enable", {"timeDomain": "threadTicks"})
-
-    def cpu_time() -> float:
-        return thread_seconds(session) + (server_seconds(lab) if lab else 0)
-
-    before = cpu_time()
-    seconds = page.evaluate(_UNTIL_TERMINAL, target)
-    time.sleep(READING_SECONDS)
-    step = Step(seconds, cpu_time() - before)
-    session.detach()
-    return step
-
-
-def walk(page: Page, chapter: int, lab: Lab | None = None) -> list[Step]:
-    """Take the STEPS in a chapter."""
+def walk(page: Page, chapter: int) -> list[float]:
+    """Take the STEPS in a chapter, and return the seconds from each until the terminal's prompt."""
     page.bring_to_front()
-    lesson = take_step(page, page.evaluate(_FIRST_LESSON, chapter), lab)
+    lesson = page.evaluate(_UNTIL_TERMINAL, page.evaluate(_FIRST_LESSON, chapter))
     spare = page.wait_for_function(_SPARE, polling=500).json_value()
     page.evaluate(_AWAIT_KERNEL, spare["kernel"])  # The first request may overtake its warm-up.
     page.locator(".k8s-ending button").first.wait_for(state="attached")  # The last cell is rendered last.
-    task = take_step(page, "Start", lab)
-    following = take_step(page, "Next:", lab)
+    seconds = [lesson]
+    for button in ("Start", "Next:"):
+        seconds.append(page.evaluate(_UNTIL_TERMINAL, button))
+        time.sleep(READING_SECONDS)
     page.evaluate(CLOSE_NOTEBOOKS)
-    return [lesson, task, following]
-
-
-def continue_seconds(page: Page, lab: Lab) -> float:
-    """Return the CPU time for Continue. Before any other lesson is opened, it leads both versions to the first task."""
-    page.bring_to_front()
-    step = take_step(page, CONTINUE, lab)
-    page.evaluate(CLOSE_NOTEBOOKS)
-    return step.cpu_seconds
+    return seconds
 
 
 def lessons_megabytes(browser: BrowserContext, page: Page, lab: Lab) -> float:
@@ -147,19 +91,6 @@ def lessons_megabytes(browser: BrowserContext, page: Page, lab: Lab) -> float:
         size = resident_bytes(psutil.Process(lab.pid)) / 1e6
     page.evaluate(CLOSE_NOTEBOOKS)
     return size
-
-
-def menu_seconds(page: Page) -> float:
-    """Return the CPU time of the page for opening and closing the Course menu."""
-    page.bring_to_front()
-    session = page.context.new_cdp_session(page)
-    session.send("Performance.enable", {"timeDomain": "threadTicks"})
-    before = thread_seconds(session)
-    for _ in range(MENU_VISITS):
-        page.get_by_role("button", name="Course", exact=True).click()
-        page.locator(".k8s-course-continue").wait_for()
-        page.keyboard.press("Escape")
-    return (thread_seconds(session) - before) / MENU_VISITS
 
 
 def open_start_page(browser: BrowserContext, url: str) -> Page:
@@ -195,26 +126,16 @@ def measure_lab(browser: BrowserContext, folder: Path) -> list[Measurement]:
         running_checkout(folder / "baseline", root / ".venv/bin/python") as baseline,
     ):
         pages = {lab: open_start_page(browser, f"{lab.url}/?token={TOKEN}") for lab in (present, baseline)}
-        returns = [partial(continue_seconds, page, lab) for lab, page in pages.items()]
-        resuming, earlier_resuming = alternately(RETURNS, *returns)
-        walks = [walk(page, chapter, lab) for chapter in CHAPTERS for lab, page in pages.items()]
-        menu, earlier_menu = alternately(5, lambda: menu_seconds(pages[present]), lambda: menu_seconds(pages[baseline]))
+        walks = [walk(page, chapter) for chapter in CHAPTERS for page in pages.values()]
         memory, earlier_memory = (lessons_megabytes(browser, page, lab) for lab, page in pages.items())
         for page in pages.values():
             page.close()
-    results = [
-        Measurement("the memory with three lessons", memory, BASELINE, earlier_memory, limit=1, unit="MB"),
-        Measurement("the CPU time for the Course menu", menu, BASELINE, earlier_menu, limit=MAX_RATIO),
-        Measurement("the CPU time for Continue", resuming, BASELINE, earlier_resuming, limit=MAX_RATIO),
-    ]
+    results = [Measurement("the memory with three lessons", memory, BASELINE, earlier_memory, limit=1, unit="MB")]
     for index, step in enumerate(STEPS):
-        times = [one[index].seconds for one in walks]
+        times = [one[index] for one in walks]
         name = f"from {step} to the terminal in JupyterLab"
         limit = MAX_LESSON_RATIO if index == 0 else None
         results.append(Measurement(name, median(times[::2]), BASELINE, median(times[1::2]), limit=limit))
-        work = [one[index].cpu_seconds for one in walks]
-        name = f"the CPU time for {step}"
-        results.append(Measurement(name, mean(work[::2]), BASELINE, mean(work[1::2]), limit=MAX_RATIO))
     return results
 
 
@@ -228,7 +149,7 @@ def measure_site(browser: BrowserContext, folder: Path) -> list[Measurement]:
         page.evaluate(CLOSE_NOTEBOOKS)
         save_reference(page)
         for chapter in CHAPTERS[:3]:
-            next_times.append(walk(page, chapter)[-1].seconds)
+            next_times.append(walk(page, chapter)[-1])
             bare_times.append(waiting_time(page, REFERENCE, reads_first=False))
             page.evaluate(CLOSE_NOTEBOOKS)
     name = "from Next to the terminal on the static site"

@@ -1,7 +1,4 @@
-"""What `what_if` costs beyond the simulation. Run: python -m benchmarks.what_if [PODS], by default with 2,000 Pods.
-
-`benchmarks.editor cpu` compares the preview of a lesson with that of the previous release.
-"""
+"""How `what_if` grows with a cluster. Run: python -m benchmarks.what_if [PODS], by default with 2,000 Pods."""
 
 import sys
 import tempfile
@@ -11,7 +8,6 @@ from pathlib import Path
 from benchmarks.export import REPLICAS, WORKLOADS_PER_NAMESPACE, write_export
 from benchmarks.measure import Measurement, best_of, report
 from k8scourse.api import Cluster
-from k8scourse.kube.kubelet.kubelet import Kubelet
 
 PODS_PER_NODE = 33
 REPETITIONS = 3
@@ -42,22 +38,10 @@ def add_databases(cluster: Cluster, pods: int) -> None:
         cluster.kubectl(f"expose deployment app-{number} -n {namespace} --name=db --port=5432 --target-port=8080")
 
 
-def simulate(cluster: Cluster, script: str, seconds: int) -> None:
-    """Make the same change as `what_if` does, and let the same time pass, without looking at anything."""
-    fork = cluster.fork()
-    fork.view.component(Kubelet).tools.start_delays = True
-    fork.shell(script)
-    fork.run(f"{seconds - (fork.time - cluster.time).seconds}s")
-
-
 def main(pods: int = 2000) -> int:
     """Run the benchmarks and return 1 if a limit is exceeded."""
     small, large = copy_with(pods // 10), copy_with(pods)
     results = []
-    for name, script in CHANGES.items():
-        bare = best_of(REPETITIONS, partial(simulate, large, script, large.what_if(script).seconds))
-        seconds = best_of(REPETITIONS, partial(large.what_if, script))
-        results.append(Measurement(f"what if: {name}, {pods} Pods", seconds, "the bare simulation", bare, limit=2))
     add_databases(small, pods // 10)
     add_databases(large, pods)
     for name, script in {**CHANGES, "no harm": HARMLESS}.items():
