@@ -12,6 +12,7 @@ from tools import ROOT
 _PUBLIC_API = ("tests/test_public_api.py", "tests/test_docstrings.py")
 _ALSO = {
     "k8scourse/*.py": _PUBLIC_API,
+    "k8scourse/expect.py": ("tests/test_expect.py",),
     "k8scourse/*_plugin.py": ("tests/authoring",),
     "k8scourse/messages/**": ("tests/tools/test_message_types.py", "tests/widgets"),
     "k8scourse/kube/**": ("tests/conformance",),
@@ -21,6 +22,7 @@ _ALSO = {
     "k8scourse/checking/**": ("tests/content",),
     "k8scourse/tasks/**": ("tests/content",),
     "k8scourse/upgrades/**": ("tests/releases",),
+    "tests/support/conformance_keywords/**": ("tests/conformance", "tests/scenario"),
     "exercises/**": ("tests/content",),
     "notebooks/**": ("tests/notebooks",),
     "tools/**": ("tests/tools",),
