@@ -1,5 +1,5 @@
 """Installable cluster addons, each consisting of manifests and controllers.
 
 Each subpackage is one addon, named with dashes instead of underscores. Install it with
-`Cluster(addons=["ingress-nginx"])`, or `needs: [ingress-nginx]` in a scenario. See docs/architecture.md to add one.
+`Cluster(addons=["ingress-nginx"])`, or `needs: [ingress-nginx]` in a scenario. See k8scourse/README.md to add one.
 """
