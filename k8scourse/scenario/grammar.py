@@ -122,7 +122,10 @@ def violations(document: Any, schema_validator: Draft202012Validator | None = No
 
 def _best_branch_errors(error: ValidationError) -> Iterator[ValidationError]:
     """Yield the errors of the most likely branch, or *error* itself if the rule has no alternatives."""
-    if error.validator not in ("oneOf", "anyOf") or not error.context:
+    is_choice = error.validator in ("oneOf", "anyOf")
+    if is_choice and schema_messages.is_choice_of_keys(error) and not isinstance(error.instance, dict):
+        return  # Another rule says that a mapping is expected.
+    if not is_choice or not error.context:
         yield error
         return
     branches: dict[int, list[ValidationError]] = {}

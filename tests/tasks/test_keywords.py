@@ -30,6 +30,12 @@ def test_the_example_of_a_keyword_is_valid_and_an_unknown_key_is_not(word: str) 
     assert key_violations(task_with(**{key: [{word: {"unknown": 1}}]}))
 
 
+@pytest.mark.parametrize("argument", [None, 3, "equals"])
+def test_a_field_that_is_no_mapping_gets_one_error(argument: object) -> None:
+    [violation] = key_violations(task_with(expect=[{"field": argument}]))
+    assert violation.text.endswith("expected a map")
+
+
 def test_a_task_has_no_keyword_of_conformance_tests_and_a_scenario_none_of_tasks() -> None:
     assert "etcd.defrag" in grammar.schema()["$defs"]["action"]["properties"]
     [violation] = key_violations(task_with(do=[{"etcd.defrag": {}}]))
