@@ -1,7 +1,6 @@
 """Draft, check, try, build and list tasks."""
 
 import argparse
-import json
 import os
 import subprocess
 import sys
@@ -32,7 +31,7 @@ from k8scourse.course.assignments.exercise_notebook import is_exercise_notebook,
 from k8scourse.errors import K8sCourseError
 from k8scourse.host.edits import keeping_edits
 from k8scourse.host.encoding import read_text
-from k8scourse.host.output import OutputFolder, check_replaceable
+from k8scourse.host.output import check_replaceable
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.pytest_plugin import NBVAL_PLUGIN
 from k8scourse.tasks.exams.model import Exam
@@ -75,7 +74,6 @@ def _add_subcommands(parser: argparse.ArgumentParser) -> None:
     build.add_argument("--check", action="store_true", help="only report outdated notebooks")
     listing = add_verb(verbs, "list", "list the tasks with their points and versions")
     test = add_verb(verbs, "test", "let nbval check that each solution earns full points, and an empty answer does not")
-    test.add_argument("--write", type=Path, metavar="DIR", help="only write the notebooks, for `pytest --nbval DIR`")
     for verb in (check, test, build, listing):
         notebooks = ", or notebooks with answers" if verb in (check, test) else ""
         default = "all" if verb is listing else "your course's, or else all built-in ones"
@@ -119,7 +117,7 @@ def _run(args: argparse.Namespace, out: TextIO) -> int:
         return _list(load_all(task_files(args.paths or [content_dir("exercises"), *_own_tasks()])), out)
     paths = args.paths or _own_tasks()
     if args.verb == "test":
-        return _test(paths, args.write)
+        return _test(paths)
     files = task_files(paths, with_experiments=args.verb == "check")
     if args.verb == "build":
         return _build(load_all([file for file in files if file.name == EXERCISE_FILE]), args.check, out)
@@ -148,23 +146,17 @@ def task_files(paths: Sequence[Path], *, with_experiments: bool = False) -> list
     return list(dict.fromkeys(files))
 
 
-def _test(paths: Sequence[Path], folder: Path | None) -> int:
-    """Let nbval test the answers in notebooks and the solutions of tasks, or write these tests to *folder*."""
-    from k8scourse.authoring.solved_notebooks import notebooks_for
-
+def _test(paths: Sequence[Path]) -> int:
+    """Let nbval test the answers in notebooks, and the solutions of tasks with their notebooks."""
     answered = [path for path in paths if path.suffix == ".ipynb"]
+    for path in answered:
+        if not is_exercise_notebook(path.read_bytes()):
+            raise TaskNotFoundError(f"{path} is not an exercise's notebook; `k8scourse course check` runs lessons")
     others = [path for path in paths if path not in answered]
-    tasks = task_files(others) if others or not paths else []
-    load_all(tasks, with_solutions=True)  # This reports all invalid files, before pytest starts.
-    files = [file.resolve() for file in (*answered, *tasks)]
-    tests = [notebooks_for(file, only_answer=True) for file in files]
-    if not folder:
-        return 1 if _run_nbval(files) else 0
-    with OutputFolder(folder, "k8scourse task test").rebuild() as staging:
-        for number, notebooks in enumerate(tests, 1):
-            for name, notebook in notebooks.items():
-                (staging / f"{name}-{number}.ipynb").write_text(json.dumps(notebook), "utf-8")
-    return 0
+    files = task_files(others) if others or not paths else []
+    tasks = load_all(files, with_solutions=True)  # This reports all invalid files, before pytest starts.
+    notebooks = [task.folder / notebook_name(task) for task in tasks if task.policy.has_notebook]
+    return 1 if _run_nbval([file.resolve() for file in (*answered, *files, *filter(Path.is_file, notebooks))]) else 0
 
 
 def _run_nbval(files: Sequence[Path]) -> int:

@@ -2,7 +2,6 @@
 
 import argparse
 import sys
-from itertools import count
 from pathlib import Path
 
 from k8scourse.cli.report_replay import limited_replay
@@ -11,7 +10,7 @@ from k8scourse.content.folders import using_course
 from k8scourse.course.launcher.lab import sync_work_folder
 from k8scourse.course.problem_report.file_format import MAX_REPORT_BYTES
 from k8scourse.course.transfer.download import pack_work
-from k8scourse.course.transfer.hand_in import HISTORY_NOTE, hand_in
+from k8scourse.course.transfer.hand_in import HISTORY_NOTE, hand_in, save_hand_in
 from k8scourse.course.transfer.open_assignment import open_assignment
 from k8scourse.course.transfer.restore import read_download, restore_work
 from k8scourse.course.working_folder.course_files import OUTLINE_FILE
@@ -101,15 +100,8 @@ def _open(args: argparse.Namespace, folder: Path) -> None:
 
 def _hand_in(args: argparse.Namespace, folder: Path) -> None:
     submission = hand_in(folder, args.name)
-    args.out.mkdir(parents=True, exist_ok=True)
-    first = args.out / submission.file_name
-    path = first
-    for number in count(1):
-        if not path.exists():
-            break
-        path = first.with_stem(f"{first.stem} ({number})")
     archive = submission.archive_without_lesson_answers if args.without_lesson_answers else submission.archive
-    write_new_file(path, archive)
+    path = save_hand_in(args.out / submission.file_name, archive)
     for status in submission.items:
         print(f"{status.state:8} {status.title}: {status.detail}")
     print(HISTORY_NOTE)

@@ -252,7 +252,7 @@ class BaseCluster:
             >>> cluster
             <Cluster 2026-01-01T00:05:00Z nodes=3 pods=0 seed=0>
         """
-        self.internals.run(_nanoseconds(duration))
+        self.internals.run(to_nanoseconds(duration))
 
     def limit_steps(self, count: int) -> None:
         """Allow *count* more simulation steps and as many writes, replacing any earlier limit. Forks inherit it.
@@ -1273,7 +1273,7 @@ def _reference(obj: Mapping[str, Any]) -> Reference:
     return obj["kind"], metadata.get("namespace", ""), metadata.get("name", "")  # reviews have no name
 
 
-def _nanoseconds(duration: str | timedelta) -> int:
+def to_nanoseconds(duration: str | timedelta) -> int:
     """Convert a timedelta or a Go duration string, which may begin with whole days, to nanoseconds."""
     if isinstance(duration, timedelta):
         nanoseconds = duration // timedelta(microseconds=1) * 1000

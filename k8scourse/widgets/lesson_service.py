@@ -226,8 +226,11 @@ class LessonService:
                 self._cells.start(request.get("setup"))
         if handout := request.get("handout"):
             self._course.select_handout(handout)
-        if "exercise" in request and (answers := request.get("answers")):
-            self._course.recover_answer(request["exercise"], answers)
+        if exercise := request.get("exercise"):
+            if is_new:
+                self._course.provide_cluster(self._course.select(exercise))
+            if answers := request.get("answers"):
+                self._course.recover_answer(exercise, answers)
         return {"is_new": is_new, "temporary_course": temporary_course()}
 
     def _plan(self, request: PlanRequest) -> CellPlan:

@@ -40,13 +40,13 @@ class WorkbenchMagics(Magics):
     @line_magic
     def exercise(self, line: str) -> None:
         """%exercise chapter/slug [VARIANT]: open the exercise that the notebook describes."""
-        self._show(self._course.select(line), has_text=False)
+        self._open_exercise(self._course.select(line))
 
     @no_var_expand
     @line_magic
     def handout(self, line: str) -> None:
         """%handout JSON: open the exercise that an instructor's notebook contains."""
-        self._show(self._course.select_handout(line), has_text=False)
+        self._open_exercise(self._course.select_handout(line))
 
     @line_magic
     def workbench(self, line: str) -> None:
@@ -61,6 +61,10 @@ class WorkbenchMagics(Magics):
     def experiment(self, line: str) -> None:
         """%experiment chapter/slug [SETTING]: show an experiment. A setting such as 2,0 opens its editor."""
         display(self.service.experiment(line.strip()))
+
+    def _open_exercise(self, name: str) -> None:
+        self._show(name, has_text=False)
+        self._course.provide_cluster(name)
 
     def _show_lesson(self) -> None:
         # Programs that run a notebook unattended, such as nbval and nbconvert, accept no input.

@@ -210,25 +210,29 @@ class Attempt(EventSourcedSession):
             for action in actions_for(entry, self.session):
                 self.do(action)
 
-    def adopt(self, answers: Mapping[str, str]) -> None:
+    def adopt(self, answers: Mapping[str, str]) -> bool:
         """Continue with what the learner has put in the answer cells by hand. Undo leads back to the earlier work.
 
         Text that the workbench wrote, or that was adopted before, is ignored: the notebook may be older than the log.
 
         Args:
             answers: The text of each part.
+
+        Returns:
+            Whether the text has replaced the work.
         """
         self.sync()
         digest = answers_digest(answers)
         is_from_workbench = any(map(is_log, answers.values())) or digest in self.setting("cells", list)
         is_untouched = digest == answers_digest(starting_answers(self.task, self.instance))
         if is_untouched or (is_from_workbench and has_work(self.action_log.actions)):
-            return
+            return False
         self.replace(log_of(self.task, self.variant, answers))
         self.remember("version", self._version)
         self.remember_cells(answers)
         self._identify_log()
         self._report_work()
+        return True
 
     def remember_cells(self, answers: Mapping[str, str]) -> None:
         """Note that the answer cells have had this text, so that running them later does not replace newer work."""

@@ -2,7 +2,7 @@
 
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import contextmanager
-from typing import Any
+from typing import TYPE_CHECKING, Any
 
 from IPython.core.error import UsageError
 from IPython.core.magic import Magics, cell_magic, line_magic, magics_class, no_var_expand
@@ -20,10 +20,16 @@ from k8scourse.kube.machinery.yaml import read_documents
 from k8scourse.kube.next_steps import Place
 from k8scourse.views.transcript import Transcript
 
+if TYPE_CHECKING:
+    from k8scourse.course.attempts.recorded_cluster import RecordedCluster
+
 
 @magics_class
 class ClusterMagics(Magics):
-    """Magics that act on the notebook variable `cluster`. `$name` and `{name}` are not expanded from Python."""
+    """Magics that act on the notebook variable `cluster`. `$name` and `{name}` are not expanded from Python.
+
+    In an exercise's notebook, they always act on the answer, even if that variable has been given another value.
+    """
 
     def __init__(self, ipython: Any) -> None:
         super().__init__(ipython)
@@ -36,6 +42,11 @@ class ClusterMagics(Magics):
         self.after_lesson: Callable[[], None] = lambda: None
         """Called when `%lesson` has created a cluster."""
         self._prepared_line: str | None = None
+        self._exercise: RecordedCluster | None = None
+
+    def use_exercise(self, cluster: RecordedCluster) -> None:
+        """Make an exercise's cluster the notebook variable `cluster`, and the one on which the magics act."""
+        self._exercise = self._ipython.user_ns["cluster"] = cluster
 
     @no_var_expand
     @line_magic
@@ -75,6 +86,7 @@ class ClusterMagics(Magics):
             self.panels = list(start.options.get("panels", ()))
             self.hides_causes = start.options.get("hides_causes") is True
             self._ipython.user_ns["cluster"] = lesson_cluster(folder, start)
+            self._exercise = None
         except (K8sCourseError, ValueError, TypeError, OSError) as error:
             raise UsageError(f"%lesson: {error}") from None
 
@@ -84,7 +96,13 @@ class ClusterMagics(Magics):
         """%%manifest FILE: save the cell as a file in the cluster's workspace."""
         if len(line.split()) != 1:
             raise UsageError("%%manifest takes one file name, for example: %%manifest pod.yaml")
-        path, workspace = line.strip(), self.require_cluster().workspace
+        path = line.strip()
+        if self._exercise is not None:
+            with _as_usage_error():
+                self._exercise.write(path, cell)
+            print(f"Saved {path}")
+            return
+        workspace = self.require_cluster().workspace
         if isinstance(workspace, LessonFolder) and workspace.is_edited_since(path, cell.encode()):
             print(f"Kept your changes to {path}. To use this cell's version, delete the file and run the cell again.")
             return
@@ -102,6 +120,11 @@ class ClusterMagics(Magics):
         """%%shell: run commands and show each with its output. A failing command does not stop the cell."""
         if line.strip():
             raise UsageError("%%shell takes no arguments: write the commands on the following lines")
+        if self._exercise is not None:
+            with _as_usage_error():
+                self.last_transcript = Transcript(list(self._exercise.transcript(cell)))
+            display(self.last_transcript)
+            return
         cluster = self.require_cluster()
         with _protecting_edits(cluster.workspace):
             self.last_transcript = Transcript(cluster.terminal(place=Place.CELL).transcript(cell))
@@ -112,6 +135,9 @@ class ClusterMagics(Magics):
     @line_magic
     def kubectl(self, line: str) -> Output:
         """%kubectl ARGUMENTS: run one command line, which may contain pipes and redirections."""
+        if self._exercise is not None:
+            with _as_usage_error():
+                return self._exercise.shell(f"kubectl {line}")
         cluster = self.require_cluster()
         with _protecting_edits(cluster.workspace):
             return cluster.terminal(place=Place.CELL).run(f"kubectl {line}")
@@ -127,6 +153,14 @@ class ClusterMagics(Magics):
         if cluster is None:
             raise UsageError("this notebook has no cluster yet: run the first code cell of the lesson")
         return cluster
+
+
+@contextmanager
+def _as_usage_error() -> Iterator[None]:
+    try:
+        yield
+    except (K8sCourseError, OSError) as error:
+        raise UsageError(str(error)) from None
 
 
 @contextmanager

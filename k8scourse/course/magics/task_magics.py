@@ -2,6 +2,7 @@
 
 import sys
 from collections.abc import Sequence
+from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
@@ -10,7 +11,7 @@ from IPython.core.magic import Magics, cell_magic, line_magic, magics_class, no_
 
 from k8scourse.content.folders import own_course, use_course
 from k8scourse.course.launcher.real_clusters import hide_real_clusters
-from k8scourse.course.magics.cluster_magics import register_cluster_magics
+from k8scourse.course.magics.cluster_magics import ClusterMagics, register_cluster_magics
 from k8scourse.course.working_folder.course_source import course_around
 from k8scourse.course.working_folder.location import source_around, working_folder
 from k8scourse.course.working_folder.opening import open_working_folder
@@ -53,6 +54,8 @@ class CourseMagics(Magics):
         self._answers: dict[str, dict[str, str]] = {}
         self._handouts: dict[str, Task] = {}
         self._attempts: dict[tuple[str, str], Attempt] = {}
+        self.results: dict[str, TaskResult] = {}
+        """The result of each task's latest answer cell."""
 
     def select(self, line: str) -> str:
         """Select a task, given as `chapter/slug [VARIANT]`, and return its ID."""
@@ -78,9 +81,14 @@ class CourseMagics(Magics):
             elif name not in self._handouts:
                 raise NotAssignedError(NOT_ASSIGNED)
 
-    def add_task(self, task: Task) -> None:
-        """Let cells name a task that is in no course."""
-        self._handouts[task.id] = task
+    def provide_cluster(self, name: str) -> None:
+        """Let the notebook's cells work on the attempt at a selected exercise."""
+        from k8scourse.course.attempts.recorded_cluster import RecordedCluster
+
+        ipython: Any = self.shell
+        ipython.magics_manager.registry[ClusterMagics.__name__].use_exercise(
+            RecordedCluster(partial(self.attempt, name))
+        )
 
     def select_handout(self, text: str) -> str:
         """Select the exercise that an instructor's notebook contains as JSON, and return its ID."""
@@ -153,11 +161,14 @@ class CourseMagics(Magics):
             raise UsageError(f'{task.id} has no part "{part}"; write {expected}')
         answers = self._answers.setdefault(task.id, {})
         answers[part] = cell
-        result = check_answer(task, variant, answers, diagnoses=not task.policy.is_timed)
+        result = self.results[task.id] = check_answer(task, variant, answers, diagnoses=not task.policy.is_timed)
         attempt = self.attempt(words[0])
         attempt.progress.record(result)
         if len(answers) == len(task.parts):
-            attempt.adopt(answers)
+            attempt.sync()
+            had_work = has_work(attempt.action_log.actions)
+            if attempt.adopt(answers) and had_work:
+                print("This answer replaces your earlier commands and edits. Undo in the workbench brings them back.")
         return result
 
     def recover_answer(self, target: str, cells: Sequence[str]) -> None:

@@ -4,6 +4,7 @@ import json
 import posixpath
 from collections.abc import Mapping
 from dataclasses import dataclass
+from itertools import count
 from pathlib import Path
 
 from k8scourse.content.questions import asked_beside
@@ -22,6 +23,7 @@ from k8scourse.course.transfer.archive import (
 from k8scourse.course.transfer.collection import add_receipt, collect, files_in
 from k8scourse.course.working_folder.progress import FILES_SUFFIX, Entry, Progress
 from k8scourse.course.working_folder.sync_conflicts import merge_conflict_files
+from k8scourse.host.atomic import write_new_file
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.tasks.assignment_file import (
     LearnerAssignment,
@@ -91,6 +93,18 @@ def hand_in(folder: Path, name: str) -> HandIn:
         summary,
         write_archive(with_stamp(files)),
     )
+
+
+def save_hand_in(first: Path, archive: bytes) -> Path:
+    """Write a submission at the path *first*, or under a numbered name if that is taken. Raises OSError."""
+    first.parent.mkdir(parents=True, exist_ok=True)
+    path = first
+    for number in count(1):
+        if not path.exists():
+            break
+        path = first.with_stem(f"{first.stem} ({number})")
+    write_new_file(path, archive)
+    return path
 
 
 def _lesson_answers(

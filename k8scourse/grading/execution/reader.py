@@ -315,6 +315,8 @@ class SubmissionReader:
             # The workbench copies its log into the cells, so they count only if the learner has typed into them.
             cells = self._logged_cells.get((root, task.id, attempt.declared_seed))
             is_from_log = any(map(is_log, attempt.answers.values())) or answers_digest(attempt.answers) in (cells or ())
+            if cells is None and reply["has_work_cells"] and not is_from_log and attempt.is_unchanged(task):
+                attempt = replace(attempt, doubt="its work is in other cells; ask for the file from Hand in")
             if cells is None or attempt.doubt or not is_from_log:
                 self.attempts[task.id].append(attempt)
 

@@ -85,6 +85,7 @@ def _read_notebook(request: WorkerRequest) -> Reply:
         "origin": origin_data,
         "warnings": notebook.warnings,
         "has_unread_answer": notebook.has_unread_answer,
+        "has_work_cells": notebook.has_work_cells,
     }
 
 

@@ -32,6 +32,7 @@ MAX_VERSIONS = 5
 MAGIC = "%%answer"
 
 _WORD = re.compile(r"[A-Za-z0-9][A-Za-z0-9._-]{0,62}(/[A-Za-z0-9][A-Za-z0-9._-]{0,62})?")
+_WORK_CELL = re.compile(r"%%shell|%kubectl|\bcluster\.")
 _HEADER = re.compile(rf"^[ \t]*{MAGIC}(?!\S)", re.MULTILINE)
 _TOKENS = re.compile(rb'[\[{]|[\]}]|"[^"\\]*+(?:\\.[^"\\]*+)*+"?', re.DOTALL)
 
@@ -61,6 +62,8 @@ class Notebook:
     """Warnings about skipped content."""
     has_unread_answer: bool = False
     """Whether a cell looks like an answer but was skipped."""
+    has_work_cells: bool = False
+    """Whether a cell works on an exercise's cluster. What it has done is in the log, and not in the notebook."""
 
 
 def read_notebook(data: bytes) -> Notebook:
@@ -183,6 +186,7 @@ def _read_cell(cell: Any, number: int, found: Notebook) -> None:
     source = _source(cell)
     header = _HEADER.search(source)
     if header is None:
+        found.has_work_cells |= _WORK_CELL.search(source) is not None and cell.get("cell_type") == "code"
         return
     first, _, body = source[header.start() :].partition("\n")
     words = first.split()

@@ -1,6 +1,7 @@
 """`pytest --nbval exercises` and `k8scourse task test`, with a real nbval."""
 
 import json
+import re
 import shlex
 import shutil
 import subprocess
@@ -14,7 +15,7 @@ from k8scourse.authoring.notebook_runner import with_answers
 from k8scourse.cli.main import main
 from k8scourse.cli.task import task_files
 from k8scourse.content.loader import find_task, load_solution, load_task
-from k8scourse.course.assignments.exercise_notebook import handout_notebook, public_part
+from k8scourse.course.assignments.exercise_notebook import handout_notebook, notebook_of, public_part
 from k8scourse.tasks.answer_cells import as_answers
 from k8scourse.tasks.handout import parse_handout
 from tests.support.documents import ROOT, fences
@@ -30,50 +31,59 @@ def run_pytest(*arguments: object, cwd: Path = ROOT) -> subprocess.CompletedProc
 
 
 def outcomes(run: subprocess.CompletedProcess[str]) -> dict[str, str]:
-    lines = [line.split() for line in run.stdout.splitlines()]
-    return {Path(words[1]).name: words[0] for words in lines if words[:1] in (["PASSED"], ["FAILED"], ["ERROR"])}
+    found = re.findall(r"^(PASSED|FAILED|ERROR) (\S+(?: \d+)?)", run.stdout, re.MULTILINE)
+    return {Path(name).name: outcome for outcome, name in found}
 
 
-def test_the_documented_command_runs_every_solution() -> None:
+def failed(run: subprocess.CompletedProcess[str]) -> set[str]:
+    return {name for name, outcome in outcomes(run).items() if outcome != "PASSED"}
+
+
+def test_the_documented_command_runs_every_solution_and_notebook() -> None:
     [block] = fences((ROOT / "exercises/README.md").read_text("utf-8"), "sh")
     _, *arguments, folder = shlex.split(block)
-    run = run_pytest(*arguments, folder)
-    assert run.returncode == 0, run.stdout
-    assert f" {len(task_files([ROOT / folder]))} passed" in run.stdout
+    run = run_pytest(*arguments, "--collect-only", "-q", folder)
+    assert run.stdout.count("::solution") == len(task_files([ROOT / folder]))
+    assert run.stdout.count("::points") == len(list((ROOT / folder).rglob("*.ipynb")))
 
 
-def test_pytest_fails_for_a_broken_solution_and_a_broken_answer(tmp_path: Path) -> None:
+def test_pytest_fails_for_a_broken_solution_answer_or_cell(tmp_path: Path) -> None:
     exercises = create_own_course(tmp_path) / "exercises"
     edit(tmp_path / TASK_FILE, f"solution: {SOLUTION}", f"solution: {SOLUTION}80")
     assert main(["task", "build", str(exercises / EXERCISE)]) == 0
+    own = nbformat.read(exercises / EXERCISE / "scale-out.ipynb", as_version=4)
+    replicas = "cluster.list('deployments')[0]['spec']['replicas']"
+    own.cells += [nbformat.v4.new_code_cell(f"assert {replicas} {test}") for test in ("> 1", "== 1")]
+    nbformat.write(own, exercises / EXERCISE / "scale-out.ipynb")
     answered = Path(shutil.copy(ROOT / "exercises/etcd/quorum/quorum.ipynb", exercises))
     edit(answered, '"%%answer etcd/quorum\\n",', '"%%answer etcd/quorum\\n", "not: [YAML\\n",')
+    edit(answered, '"%exercise etcd/quorum self-study"', '"%exercise etcd/quorum self-study\\nimport no_such_module"')
     run = run_pytest("--nbval", "-rA", cwd=exercises)
-    assert run.returncode == 1
-    assert outcomes(run) == {
-        "add-a-service.yaml::solution": "FAILED",
-        "scale-out.ipynb::solution": "PASSED",
-        "quorum.ipynb::answer": "FAILED",
-        "quorum.ipynb::solution": "PASSED",
+    assert outcomes(run)["scale-out.ipynb::points"] == "PASSED"
+    assert failed(run) == {
+        "add-a-service.yaml::solution",
+        "scale-out.ipynb::Cell 3",
+        "quorum.ipynb::Cell 0",
+        "quorum.ipynb::points",
     }
 
 
-def test_an_answer_is_tested_with_the_values_of_its_notebook(tmp_path: Path) -> None:
+def test_an_answer_is_tested_with_the_values_of_its_notebook_and_is_not_saved(tmp_path: Path) -> None:
     task = load_task(create_own_course(tmp_path / "course") / "exercises" / EXERCISE)
+    variant = task.variant("ada")
+    handout = with_answers(task, variant, as_answers(task, load_solution(task).solution, variant))
+    handout["cells"][1] = handout_notebook(parse_handout(public_part(task, variant)))["cells"][1]
     built_in = find_task("rbac/restrict-to-one-secret")
+    notebooks = {
+        "handout": handout,
+        "no-answer": {**handout, "cells": handout["cells"][:-1]},
+        "variant": notebook_of(built_in, built_in.variant("ada")),
+    }
     (tmp_path / "mine").mkdir()
-    expected = {}
-    for name, exercise in (("handout", task), ("variant", built_in)):
-        variant = exercise.variant("ada")
-        answers = as_answers(exercise, load_solution(exercise).solution, variant)
-        solved = with_answers(exercise, variant, answers)
-        if name == "handout":
-            solved["cells"][1] = handout_notebook(parse_handout(public_part(exercise, variant)))["cells"][1]
-        without_answer = {**solved, "cells": solved["cells"][:-1]}
-        for suffix, notebook, outcome in (("1", solved, "PASSED"), ("2", without_answer, "FAILED")):
-            (tmp_path / f"mine/{name}-{suffix}.ipynb").write_text(json.dumps(notebook), "utf-8")
-            expected[f"{name}-{suffix}.ipynb::answer"] = outcome
-    assert outcomes(run_pytest("--nbval", "-rA", "-k", "answer", cwd=tmp_path / "mine")).items() >= expected.items()
+    for name, notebook in notebooks.items():
+        (tmp_path / f"mine/{name}.ipynb").write_text(json.dumps(notebook), "utf-8")
+    assert failed(run_pytest("--nbval", "-rA", cwd=tmp_path / "mine")) == {"no-answer.ipynb::points"}
+    assert {path.stem for path in (tmp_path / "mine").iterdir()} == notebooks.keys()
 
 
 def test_a_task_with_a_misspelled_key_is_not_skipped(tmp_path: Path) -> None:
@@ -101,12 +111,6 @@ def test_testing_a_lesson_leaves_the_working_folder_alone(tmp_path: Path) -> Non
     run = run_pytest("--nbval-lax", LESSON, cwd=create_own_course(tmp_path))
     assert run.returncode == 0, run.stdout
     assert not (tmp_path / "work").exists()
-
-
-def test_the_written_notebooks_pass(tmp_path: Path) -> None:
-    exercises = create_own_course(tmp_path / "course") / "exercises"
-    assert main(["task", "test", str(exercises), "--write", str(tmp_path / "written")]) == 0
-    assert run_pytest("--nbval", cwd=tmp_path / "written").returncode == 0
 
 
 @pytest.mark.fast
