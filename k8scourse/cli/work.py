@@ -4,7 +4,6 @@ import argparse
 import sys
 from pathlib import Path
 
-from k8scourse.cli.report_replay import limited_replay
 from k8scourse.cli.subparsers import SubParsers, add_verb
 from k8scourse.content.folders import using_course
 from k8scourse.course.launcher.lab import sync_work_folder
@@ -19,7 +18,6 @@ from k8scourse.course.working_folder.file_merge import ArchiveError
 from k8scourse.course.working_folder.location import WORK_FOLDER, source_around, working_folder
 from k8scourse.course.working_folder.opening import open_working_folder
 from k8scourse.errors import K8sCourseError
-from k8scourse.grading.sanitize import printable
 from k8scourse.host.atomic import write_new_file
 from k8scourse.session.event_sourcing import STYLE
 from k8scourse.tasks.assignment_file import AssignmentError
@@ -124,6 +122,10 @@ def _restore(args: argparse.Namespace, folder: Path) -> None:
 
 
 def _replay(args: argparse.Namespace) -> int:
+    # Only an instructor or a maintainer replays a report, so the other verbs load nothing of the grader.
+    from k8scourse.cli.report_replay import limited_replay
+    from k8scourse.grading.sanitize import printable
+
     with args.file.open("rb") as file:
         content = file.read(MAX_REPORT_BYTES + 1)
     try:
