@@ -311,14 +311,16 @@ class SubmissionReader:
         elif not root:
             self.reject(UnreadFile(shown, "has no answer to this assignment", fingerprint(path), "harmless"))
         for task in tasks:
-            attempt = self._notebook_attempt(task, reply, shown, submission.arrival(path))
-            # The workbench copies its log into the cells, so they count only if the learner has typed into them.
-            cells = self._logged_cells.get((root, task.id, attempt.declared_seed))
-            is_from_log = any(map(is_log, attempt.answers.values())) or answers_digest(attempt.answers) in (cells or ())
-            if cells is None and reply["has_work_cells"] and not is_from_log and attempt.is_unchanged(task):
-                attempt = replace(attempt, doubt="its work is in other cells; ask for the file from Hand in")
-            if cells is None or attempt.doubt or not is_from_log:
-                self.attempts[task.id].append(attempt)
+            self._add_notebook(task, reply, self._notebook_attempt(task, reply, shown, submission.arrival(path)), root)
+
+    def _add_notebook(self, task: Task, reply: Reply, attempt: SubmittedAttempt, root: Path | None) -> None:
+        # The workbench copies its log into the cells, so they count only if the learner has typed into them.
+        cells = self._logged_cells.get((root, task.id, attempt.declared_seed))
+        is_from_log = any(map(is_log, attempt.answers.values())) or answers_digest(attempt.answers) in (cells or ())
+        if cells is None and reply["has_work_cells"] and attempt.is_unchanged(task):
+            attempt = replace(attempt, doubt="its work is in other cells; ask for the file from Hand in")
+        if cells is None or attempt.doubt or not is_from_log:
+            self.attempts[task.id].append(attempt)
 
     def _notebook_attempt(self, task: Task, reply: Reply, shown: str, arrival: SubmissionTime) -> SubmittedAttempt:
         origin = reply["origin"] if reply["origin"] and reply["origin"]["exercise"] == task.id else {}
