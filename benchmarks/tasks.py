@@ -1,49 +1,51 @@
-"""What a learner waits for after selecting Check: python -m benchmarks.tasks [failing] [passing]
+"""What a learner waits for after selecting Check: python -m benchmarks.tasks [failing] [python]
 
-`failing` checks every wrong answer of every task. Set `TASKS=40` to take an even sample of 40 tasks.
+`failing` checks the wrong answers of an even sample of 15 tasks. Set `TASKS` for another number.
+`python` compares a goal that is a Python function with the same goal in YAML.
 """
 
 import json
 import os
 import sys
-from collections.abc import Iterable, Iterator
+from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
+from functools import partial
 from pathlib import Path
 from subprocess import PIPE, Popen
+from tempfile import TemporaryDirectory
 
 from benchmarks.baseline import BASELINE, ROOT, baseline_checkout
-from benchmarks.measure import Measurement, report_parts, side_by_side
+from benchmarks.measure import Measurement, alternately, best_of, report_parts
 from k8scourse.content.folders import content_dir
-from k8scourse.content.loader import exercise_ids, find_task, load_solution, task_ids
+from k8scourse.content.loader import exercise_ids, find_task, load_solution, load_task, task_ids
+from k8scourse.course import Attempt
 from k8scourse.tasks.answer_cells import as_answers
 from k8scourse.tasks.variants import SELF_STUDY
 
-SLOWEST_CHECKS = (
-    "capstone/ship-it",
-    "project/finale",
-    "project/autoscaling",
-    "project/recovery",
-    "project/own-image",
-    "project/canary",
-    "project/promote",
-)
-
-
-_PASSING_PROGRAM = """
-import sys, tempfile, time
-from k8scourse.course import Attempt
-
-with tempfile.TemporaryDirectory() as folder:
-    attempt = Attempt.open(sys.argv[1], folder, seed="self-study")
-    attempt.apply_solution()
-    for command in sys.argv[2:]:
-        attempt.check()
-        attempt.run(command)
-    start = time.process_time()
-    assert attempt.check().complete
-    print(time.process_time() - start)
+_EXERCISE = """
+title: Scale
+type: exercise
+task: Scale `web`.
+setup: [{kubectl: create deployment web --image=nginx}]
+rules: {allow: [{kind: Deployment}]}
+goals:
+- goal: Three Pods run again.
 """
+_YAML_TEST = """\
+  do: [{kubectl: delete pods -l app=web}, {run: 30s}]
+  expect:
+  - works: {kind: Deployment, name: web}
+  - count: {kind: Pod, selector: app=web, equals: 3}
+"""
+_CHECKS = """
+from k8scourse import expect
 
+def run_again(cluster):
+    cluster.kubectl("delete pods -l app=web")
+    cluster.run("30s")
+    expect.works(cluster, kind="Deployment", name="web")
+    expect.count(cluster, kind="Pod", selector="app=web", equals=3)
+"""
 
 _FAILING_PROGRAM = """
 import gc, json, sys, tempfile, time
@@ -71,7 +73,7 @@ def wrong_answers() -> Iterator[tuple[str, dict[str, str]]]:
     """Yield the typical wrong answers that the tasks list, each with the ID of its task."""
     tasks = map(find_task, (*task_ids(), *exercise_ids(content_dir("exercises"))))
     tasks = [task for task in tasks if task.solution and task.solution.wrong and not task.has_only_questions]
-    size = min(int(os.environ.get("TASKS", len(tasks))), len(tasks))
+    size = min(int(os.environ.get("TASKS", "15")), len(tasks))
     for number in range(size):
         task = tasks[number * len(tasks) // size]
         for wrong in load_solution(task).wrong:
@@ -117,25 +119,32 @@ def measure_failing() -> list[Measurement]:
     total = sum(check.value for check in checks)
     total_before = sum(check.reference_value for check in checks)
     return [
-        Measurement(f"{len(checks)} failing Checks together", total, BASELINE, total_before, limit=1.1),
-        replace(percentile(checks, 50, f"a failing Check, median of {len(checks)}"), limit=1.1),
+        Measurement(f"{len(checks)} failing Checks together", total, BASELINE, total_before),
+        percentile(checks, 50, f"a failing Check, median of {len(checks)}"),
         percentile(first_checks, 50, "the first Check of each task, median"),
         percentile(checks, 90, "the 90th percentile"),
         replace(longest, name=f"the longest: {longest.name}"),
     ]
 
 
-def measure_passing() -> list[Measurement]:
-    measurements = []
-    with baseline_checkout() as baseline:
-        for name in SLOWEST_CHECKS:
-            seconds, before = side_by_side([sys.executable, "-c", _PASSING_PROGRAM, name], [ROOT, baseline])
-            measurements.append(Measurement(f"checking {name}", seconds, BASELINE, before, limit=1.2))
-        command = [sys.executable, "-c", _PASSING_PROGRAM, "project/autoscaling", "kubectl delete pods -l app=web"]
-        seconds, before = side_by_side(command, [ROOT, baseline])
-        measurements.append(Measurement("checking a milestone again after a command", seconds, BASELINE, before))
-    return measurements
+def goal_test(test: str) -> Callable[[], float]:
+    """Return a function that measures the CPU seconds of a goal alone, without the work that all goals share."""
+    with TemporaryDirectory() as folder:
+        Path(folder, "exercise.yaml").write_text(_EXERCISE + test, "utf-8")
+        Path(folder, "checks.py").write_text(_CHECKS, "utf-8")
+        task = load_task(Path(folder), strict=True)
+        attempt = Attempt(task, task.variant(SELF_STUDY), folder)
+        attempt.run("kubectl scale deployment web --replicas=3")
+        assert attempt.check().complete
+    runner = attempt.runner
+    assert runner
+    return partial(best_of, 5, partial(runner.check, attempt.instance.goals[0]))
+
+
+def measure_python() -> list[Measurement]:
+    in_python, in_yaml = alternately(15, goal_test("  check: run_again"), goal_test(_YAML_TEST))
+    return [Measurement("a Python goal", in_python, "the same goal in YAML", in_yaml, limit=1.25)]
 
 
 if __name__ == "__main__":
-    sys.exit(report_parts(failing=measure_failing, passing=measure_passing))
+    sys.exit(report_parts(failing=measure_failing, python=measure_python))

@@ -72,4 +72,5 @@ def assert_full_points(result: TaskResult | None) -> None:
     if result is None:
         raise AssertionError("No %%answer cell has run.")
     if result.first_failure or result.penalty or result.problem or result.notes:
-        raise AssertionError(f"The answer to {result.task} is not fully correct.\n{result}")
+        trace = result.problem.traceback if result.problem else ""
+        raise AssertionError(f"The answer to {result.task} is not fully correct.\n{result}\n{trace}".strip())

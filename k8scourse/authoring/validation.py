@@ -28,6 +28,7 @@ from k8scourse.checking.phases import PHASES, PollingPhase
 from k8scourse.checking.result import TaskResult
 from k8scourse.checking.starting_state import BrokenTaskError, correct_options
 from k8scourse.kube.machinery.text import pluralize
+from k8scourse.session.actions import Action, format_log
 from k8scourse.tasks.answer_cells import as_answers
 from k8scourse.tasks.model import Task
 from k8scourse.tasks.restrictions import EXTRAS
@@ -43,6 +44,10 @@ MIN_MUTATION_SCORE = 95
 _DRAFT_AGAIN = (
     "no goal of this draft tests the whole outcome, so an application that does not work can earn most points. "
     "Add a goal with `works` or `responds`, or draft it again in a new folder"
+)
+_ASSERT_FIRST = (
+    "Only a failed assertion fails a goal. If the check needs something that an answer may lack, assert that first, "
+    'as in `expect.exists(cluster, kind="Pod", name="web")`.'
 )
 _SEEDS = 200
 _WEAKER_REMEDY = "add a goal that tests the behavior which it lacks, or list it in `equivalent_mutants`"
@@ -216,6 +221,14 @@ class _Validator:
         phases = phases or (PHASES if self._includes_mutants else PHASES[:1])
         return check_answer(self.task, variant, as_answers(self.task, answer, variant), phases=phases)
 
+    def _has_stopped(self, words: str, result: TaskResult) -> bool:
+        """Add an error if a Python check has no verdict on an answer."""
+        if trace := result.problem and result.problem.traceback:
+            self._add_error(
+                f"a check has no verdict on {words}, so its grade would be pending\n{trace}\n{_ASSERT_FIRST}"
+            )
+        return bool(trace)
+
     def _validate_variant(self, variant: Variant) -> None:
         self.report.variants += 1
         self._check_single_correct_option(variant)
@@ -275,7 +288,11 @@ class _Validator:
                 self._check_mutant(variant, mutant, answers)
 
     def _check_starter(self, variant: Variant) -> None:
-        starter = check_answer(self.task, variant, self.task.instance(variant).starter)
+        answers = self.task.instance(variant).starter
+        if self.task.checks and self.task.parts[0].is_about_cluster:  # An empty answer would not run them.
+            answers = {self.task.parts[0].name: format_log([Action("line", "kubectl get pods")])}
+        starter = check_answer(self.task, variant, answers)
+        self._has_stopped("an answer that changes nothing", starter)
         if starter.earned:
             passed = ", ".join(goal.id for goal in starter.goals if goal.earned)
             remedy = f"give {passed} an `after` with a goal that requires the fix"
@@ -337,6 +354,8 @@ class _Validator:
 
     def _check_correct_answer(self, variant: Variant, words: str, answer: Any) -> bool:
         result = self._check(variant, answer)
+        if self._has_stopped(words, result):
+            return False
         exemptions = dict.fromkeys(note.exemption for note in result.notes if note.exemption)
         if not result.complete or result.has_violation:
             problem = "does not earn full points"
@@ -355,6 +374,8 @@ class _Validator:
 
     def _check_wrong_answer(self, variant: Variant, wrong: WrongAnswer) -> None:
         result = self._check(variant, wrong.answer)
+        if self._has_stopped(f'the wrong answer "{wrong.misconception}"', result):
+            return
         caught = [goal.id for goal in result.goals if goal.verdict in ("failed", "unanswered")]
         if result.problem is not None:
             caught = [result.problem.kind]
@@ -397,6 +418,8 @@ class _Validator:
         # One phase is enough for a mutant that is known to be equivalent.
         phases = PHASES if listed is None else PHASES[:1]
         result = check_answer(self.task, variant, answers, phases=phases, stops_at_failure=True)
+        if result.problem and (trace := result.problem.traceback) and trace not in "".join(self.report.notes):
+            self.report.notes.append(f'note: a check has no verdict on the mutant "{mutant.title}"\n{trace}')
         # A change that the API server rejects never reaches the cluster, so no goal could notice it.
         if not result.is_accepted or (listed is None and _has_failed_command(result)):
             return
@@ -427,7 +450,7 @@ def _is_draft_without_outcome(task: Task) -> bool:
     steps = [step for goal in task.raw["goals"] for step in goal.get("expect", ())]
     is_draft = {"rule": EXTRAS} in task.raw.get("rules", {}).get("allow", ())
     kinds = {step["effects"]["kind"] for step in steps if "effects" in step}
-    has_outcome = any(step.keys() & {"works", "responds"} for step in steps)
+    has_outcome = bool(task.checks) or any(step.keys() & {"works", "responds"} for step in steps)
     return (
         is_draft
         and not has_outcome

@@ -27,7 +27,7 @@ from k8scourse.views.live.scene import Flow
 
 if TYPE_CHECKING:
     from k8scourse.kube.kubectl import Output
-    from k8scourse.kube.terminal.guard import EtcdCommand
+    from k8scourse.kube.terminal.guard import EtcdCommand, Guard
     from k8scourse.scenario.context import ScenarioContext
 
 UNKNOWN_RESPONSE = "the response of a server whose program or configuration the simulator does not know"
@@ -134,6 +134,11 @@ class AnswerBackend(ClusterBackend):
         if output.unknown is not None:
             raise NotSimulatedError(f"the result is unknown. {output.unknown}")
         return ActionResponse.from_command(output)
+
+    @property
+    def guard(self) -> Guard:
+        """Lets a goal's commands create an object whose name the learner has used."""
+        return _HelperGuard(self)
 
     def delete_now(self, obj: Object) -> None:
         """Delete an object without a grace period, if it exists."""

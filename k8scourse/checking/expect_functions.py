@@ -105,6 +105,7 @@ def _evaluate(
         raise _bad_call(word, "`of` is missing; expected the result of a command, or an action")
     argument = _argument(word, values, fields, has_source=source is not None)
     backend = _Backend(cluster.fork())
+    backend.managed_fields = "managedFields" in str([argument, source])  # They take longer than the rest of a read.
     if backend.cluster.view.coverage is not None and backend.cluster.starting_state is None:
         # The handlers would take the gaps of the export for facts. A task's author has tested that they do not matter.
         raise UndecidedError(_OF_A_COPY)

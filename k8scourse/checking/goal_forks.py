@@ -10,6 +10,7 @@ from k8scourse.checking.answer_cluster import AnswerBackend
 from k8scourse.checking.objects import as_manifest
 from k8scourse.checking.passed_tests import PassedTests
 from k8scourse.checking.phases import PollingPhase, first_load, has_loops
+from k8scourse.checking.python_checks import run_check
 from k8scourse.checking.result import AnswerProblem
 from k8scourse.checking.starting_state import (
     deployed_state,
@@ -160,7 +161,7 @@ class GoalForks:
                 self._after_wait[key] = waiting
             backend = self._after_wait[key]
             actions = actions[1:]
-        if not actions:
+        if not (actions or goal.check):
             return backend, actions
         phase = start.pending_phase
         if load := self._opening_load(goal, actions):
@@ -181,10 +182,11 @@ class GoalForks:
         scenario = Scenario(self.task.id, {}, self.task.file, do=tuple(actions), expect=goal.expect)
         return () if any(may_fail(scenario, index) for index in range(len(load))) else load
 
-    def run_goal_actions(
-        self, backend: AnswerBackend, actions: Sequence[LocatedValue], expect: Sequence[LocatedValue]
-    ) -> list[Failure]:
-        """Run a goal's actions, of which `answer` submits the answer again, and return what fails."""
+    def run_test(self, backend: AnswerBackend, goal: Goal, actions: Sequence[LocatedValue]) -> list[Failure]:
+        """Run the *actions* that are left of a goal, its expectations and its function, and return what fails.
+
+        The action `answer` submits the answer again. Raises UndecidedCheckError if the function has no verdict.
+        """
         start = 0
         for index, action in enumerate(actions):
             if is_answer(action):
@@ -192,7 +194,8 @@ class GoalForks:
                     return failures
                 self._submit(backend, self._part(action))
                 start = index + 1
-        return run_steps(self.task, self.instance, backend, do=actions[start:], expect=expect)
+        failures = run_steps(self.task, self.instance, backend, do=actions[start:], expect=goal.expect)
+        return run_check(goal, backend) if goal.check and not failures else failures
 
 
 def _fork(backend: AnswerBackend, phase: PollingPhase | None, goal: Goal) -> AnswerBackend:

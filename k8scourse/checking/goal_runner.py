@@ -13,6 +13,7 @@ from k8scourse.checking.keywords.access_bounds import Counterexample
 from k8scourse.checking.keywords.effect_steps import differing_effect
 from k8scourse.checking.passed_tests import PassedTests
 from k8scourse.checking.phases import first_load
+from k8scourse.checking.python_checks import UndecidedCheckError
 from k8scourse.checking.repairs import is_about_settings
 from k8scourse.checking.result import AnswerProblem, GoalResult
 from k8scourse.checking.rules.footprint import Violation
@@ -95,7 +96,11 @@ class GoalRunner:
         """Return whether a goal is met, and if it is not, what was found. It is pending if it is `undecided`."""
         if goal.question:
             return self._check_question(goal)
-        result = self._check_cluster(goal)
+        try:
+            result = self._check_cluster(goal)
+        except UndecidedCheckError as error:
+            self.undecided[goal.id] = error.problem
+            return GoalResult(goal.id, "pending", goal.points, goal.feedback)
         end = self.ends.get(goal.id, self.final_state.cluster)
         failure = None if result.verdict == "passed" else self.failures.get(goal.id)
         part = self.assumption_behind(goal, end, failure)
@@ -133,11 +138,11 @@ class GoalRunner:
 
     def assumption_behind(self, goal: Goal, end: Cluster, failure: Failure | None) -> AssumedPart | None:
         """Return the learner's assumed image or program on which the result of a test rests, or None."""
-        if all(map(is_about_settings, goal.expect)) and not goal.do:
+        if all(map(is_about_settings, goal.expect)) and not (goal.do or goal.check):
             return None
         if failure is not None and _is_wrong_setting(goal, failure):
             return None
-        return self._assumed_at_start or (self._assumptions.first_in(end) if goal.do else None)
+        return self._assumed_at_start or (self._assumptions.first_in(end) if goal.do or goal.check else None)
 
     @cached_property
     def _assumptions(self) -> OwnAssumptions:
@@ -158,7 +163,7 @@ class GoalRunner:
         return GoalResult(goal.id, "passed", goal.points, goal.explanation)
 
     def _failure_with_any_timing(self, goal: Goal) -> GoalResult | None:
-        has_load = first_load((*self.instance.do, *goal.do)) is not None
+        has_load = goal.may_send_load or first_load((*self.instance.do, *goal.do)) is not None
         for backend in self.forks.final_states():
             if (result := self._first_failure(backend, goal)) is not None:
                 if backend is self.final_state:
@@ -185,7 +190,7 @@ class GoalRunner:
     def _first_failure(self, start: AnswerBackend, goal: Goal) -> GoalResult | None:
         try:
             backend, actions = self.forks.fork_for(start, goal)
-            failures = self.forks.run_goal_actions(backend, actions, goal.expect)
+            failures = self.forks.run_test(backend, goal, actions)
         except StepLimitError:
             if not self.task.policy.has_independent_goals:
                 raise

@@ -9,6 +9,7 @@ from k8scourse.checking.answer_cluster import AnswerBackend, Moment
 from k8scourse.checking.failure_reasons import failed_goal
 from k8scourse.checking.goal_forks import GoalForks, UncheckableError
 from k8scourse.checking.goal_runner import GoalRunner
+from k8scourse.checking.python_checks import UndecidedCheckError
 from k8scourse.checking.result import GoalResult
 from k8scourse.scenario.keywords import NotSimulatedError
 from k8scourse.scenario.outcome import Failure
@@ -33,7 +34,7 @@ def record_test(runner: GoalRunner, goal: Goal) -> RecordedTest | None:
         The moments up to its end or its first failure, or None if the test reaches no verdict.
     """
     recorded = None
-    with suppress(UncheckableError, NotSimulatedError, StepLimitError):
+    with suppress(UncheckableError, UndecidedCheckError, NotSimulatedError, StepLimitError):
         for start in runner.forks.final_states():
             recorded = _record_from(runner.forks, start, goal)
             if recorded.failure or goal.id not in runner.timing_dependent:
@@ -49,7 +50,7 @@ def _record_from(forks: GoalForks, start: AnswerBackend, goal: Goal) -> Recorded
         backend.cluster.control.set_visitors(view.config.visitors)
     elif forks.effort.records_requests and not view.visitors.config.is_counted:
         backend.cluster.control.set_visitors(replace(view.visitors.config, is_counted=True))
-    failures = forks.run_goal_actions(backend, goal.do, goal.expect)
+    failures = forks.run_test(backend, goal, goal.do)
     end = backend.cluster
     if not moments or moments[-1].cluster.now < end.now:
         moments.append(Moment("", end))

@@ -66,11 +66,23 @@ class AnswerProblem:
     """What that change is, as a clause."""
     changes: str = ""
     """The learner's net change as a diff. The first note of a case has it."""
+    traceback: str = ""
+    """For the author: where a goal's Python function has stopped without a verdict. Learners do not see it."""
 
     def to_dict(self) -> dict[str, Any]:
         """Return a JSON-serializable dict for reports."""
         of_case = ("case", "doubt", "changes") if self.case else ()
-        return {name: getattr(self, name) for name in ("kind", "text", "part", "line", "quoted", "remedy", *of_case)}
+        names = (
+            "kind",
+            "text",
+            "part",
+            "line",
+            "quoted",
+            "remedy",
+            *of_case,
+            *(["traceback"] if self.traceback else []),
+        )
+        return {name: getattr(self, name) for name in names}
 
 
 @dataclass(frozen=True)

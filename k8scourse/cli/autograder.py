@@ -193,8 +193,10 @@ def _needed_folder(task: Task) -> tuple[Path, str]:
 
 
 def _requirements(project: str = "k8scourse") -> list[str]:
-    """Return the dependencies of an installed project, excluding extras."""
-    return [item for item in metadata.requires(project) or () if "extra ==" not in item]
+    """Return the dependencies of an installed project, excluding extras. A Python check also needs jsonschema."""
+    listed = metadata.requires(project) or ()
+    for_checks = [item.partition(";")[0] for item in listed if project == "k8scourse" and item.startswith("jsonschema")]
+    return [*(item for item in listed if "extra ==" not in item), *for_checks[:1]]
 
 
 def _needed_projects() -> set[str]:

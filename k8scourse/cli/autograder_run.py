@@ -106,7 +106,8 @@ def self_test(home: Path) -> str:
             variant = task.variant(next(iter(task.assigned), SELF_STUDY))
             solutions = task.correct_answers(variant)
             answers = as_answers(task, solutions[0], variant) if solutions else {}
-            if error := grader.evaluate(task, variant, answers, worker.call).get("error"):
+            reply = grader.evaluate(task, variant, answers, worker.call)
+            if error := reply.get("error") or (reply["result"]["problem"] or {}).get("traceback"):
                 return f"{task.id}: {error}"
     return ""
 

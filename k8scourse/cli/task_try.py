@@ -3,6 +3,7 @@
 import argparse
 from collections.abc import Mapping, Sequence
 from contextlib import closing
+from dataclasses import replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
 from textwrap import indent
@@ -81,6 +82,7 @@ def _feedback(task: Task, answers: Mapping[str, str], worker: Worker) -> str:
     score = f"pending, because: {grade.reason}" if grade.earned is None else f"{grade.earned} of {grade.points} points"
     sections = [
         f"Score: {score}",
+        grade.result and (grade.result["problem"] or {}).get("traceback"),
         "Check says:",
         indent(_reply_of_check(task, answers), _INDENT),
         "The report says:" if losses else "The report lists no lost points.",
@@ -92,7 +94,7 @@ def _feedback(task: Task, answers: Mapping[str, str], worker: Worker) -> str:
 def _reply_of_check(task: Task, answers: Mapping[str, str]) -> str:
     variant = task.variant(SELF_STUDY)
     if task.policy.has_notebook:  # A learner has only the handout, without the solution and the hidden tests.
-        task = parse_handout(public_part(task, variant))
+        task = replace(parse_handout(public_part(task, variant)), is_trusted=True)
         variant = task.variant(task.raw["variant"])
     return str(check_answer(task, variant, answers, diagnoses=not task.policy.is_timed))
 

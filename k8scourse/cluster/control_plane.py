@@ -817,6 +817,11 @@ class ControlPlane:
             self._kube_configs[user] = new_config(user, installer)
         return self._kube_configs[user]
 
+    def forget_clients(self) -> None:
+        """Start with a new shell and new kubeconfigs, as on another computer."""
+        self.workstation = None
+        self._kube_configs = {}
+
     def scheduling(self, pod: str, *, namespace: str = DEFAULT_NAMESPACE) -> Scheduling:
         """Replay a Pod's last scheduling cycle, with the result of every plugin on every node.
 

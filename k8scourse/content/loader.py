@@ -8,9 +8,11 @@ import re
 from collections.abc import Iterable, Iterator, Sequence
 from contextlib import contextmanager
 from functools import lru_cache
+from itertools import product
 from pathlib import Path as FilePath
 from typing import Any, NamedTuple
 
+from k8scourse.content.checks_file import ChecksFile, ChecksFileError
 from k8scourse.content.folders import OwnCourse, content_dir, content_file, nearest_course, own_course, own_dir
 from k8scourse.content.task_schema import consistency_violations, is_private_exam, key_violations, task_schema
 from k8scourse.errors import K8sCourseError
@@ -23,16 +25,16 @@ from k8scourse.scenario.diagnostics import InvalidScenarioFileError, ScenarioDia
 from k8scourse.scenario.duplicates import repeated_keys
 from k8scourse.scenario.model import ScenarioFile, show_path
 from k8scourse.tasks import project, shop_stage
-from k8scourse.tasks.earlier_versions import version_violations
+from k8scourse.tasks.earlier_versions import version_violations, with_python_checks
 from k8scourse.tasks.exams.model import Exam
 from k8scourse.tasks.exams.private import FAULTS_FILE, PrivateExam, create_private_exam, fault_violations
 from k8scourse.tasks.incidents import pool
 from k8scourse.tasks.incidents.incident import find_incident
 from k8scourse.tasks.incidents.shop import Shop, needed_files
-from k8scourse.tasks.model import Task
+from k8scourse.tasks.model import CHECKS_FILE, Task
 from k8scourse.tasks.policy import EXAM, POLICIES, current_type, type_problem
 from k8scourse.tasks.shop_stage import ShopStage, StageError
-from k8scourse.tasks.solution import SOLUTION_KEYS, Solution, parse_solution
+from k8scourse.tasks.solution import SOLUTION_KEYS, Solution, goal_id, parse_solution
 from k8scourse.tasks.variants import UnknownVariableError
 from k8scourse.upgrades.replaced_tasks import replaced_tasks
 
@@ -226,9 +228,36 @@ def load_task(path: FilePath, *, strict: bool = False) -> Task:
     raw = {key: value for key, value in content.items() if key not in SOLUTION_KEYS}
     solution = parse_solution(content) if "solution" in content else None
     task = Task(identity, folder, raw, ScenarioFile(str(path), {}, [], document.positions), solution)
+    if any("check" in goal for goal in raw["goals"]):
+        task = _with_checks(task, document)
     if strict:
         _raise_violations(path, document, identity, version_violations(task))
     return task
+
+
+def _with_checks(task: Task, document: Document) -> Task:
+    """Return a task whose goals have the code of the functions that they name."""
+    path = task.folder / CHECKS_FILE
+    goals = task.raw["goals"]
+    problem = "" if path.is_file() else f"names a function, but there is no {CHECKS_FILE} beside this file; create it"
+    if task.policy.has_controls or task.project:
+        problem = "is not available in this type of task; expected `expect`"
+    if problem:
+        first = next(index for index, goal in enumerate(goals) if "check" in goal)
+        _raise_violations(
+            FilePath(task.file.name), document, task.id, [Violation(("goals", first, "check"), True, problem)]
+        )
+    named = {goal_id(goals, number): goal for number, goal in enumerate(goals, 1) if "check" in goal}
+    hidden = [goal["check"] for goal in named.values() if goal.get("hidden")]
+    visible = [goal["check"] for name, goal in named.items() if name not in task.withheld_goals]
+    try:
+        file = ChecksFile(_read_text(path))
+        checks = {name: file.goal_keys(goal["check"], task.raw.get("variables", {})) for name, goal in named.items()}
+        for pair in product(hidden, visible):
+            file.require_private(*pair)
+    except ChecksFileError as error:
+        raise _invalid(path, error.line, task.id, "", str(error)) from None
+    return with_python_checks(task, checks)
 
 
 def _place_violations(path: FilePath, task_type: str) -> Iterator[Violation]:

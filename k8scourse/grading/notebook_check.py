@@ -7,7 +7,8 @@ from pathlib import Path
 
 from k8scourse.checking.checker import check_answer
 from k8scourse.checking.result import TaskResult
-from k8scourse.content.loader import TaskNotFoundError, find_task
+from k8scourse.content.folders import nearest_course
+from k8scourse.content.loader import TaskNotFoundError, find_task, is_built_in
 from k8scourse.grading.submissions.discovery import read_file
 from k8scourse.grading.submissions.notebooks import UnreadableNotebookError, read_notebook
 from k8scourse.tasks.handout import parse_handout
@@ -35,11 +36,21 @@ def check_notebook(path: Path) -> list[TaskResult]:
             task = handout or find_task(name)
         except TaskNotFoundError as error:
             raise UnreadableNotebookError(f"cannot be checked: {error}") from error
+        if task.checks and not (handout or _is_own(task)):
+            raise UnreadableNotebookError(
+                f"needs the Python code in {task.folder}; if that is your own course, run the command in its folder"
+            )
         for part in answers:
             if task.part(part) is None:
                 raise UnreadableNotebookError(f'answers the part "{part}", which {name} does not have')
         results.append(check_answer(task, task.variant(seed), answers, diagnoses=not task.policy.is_timed))
     return results
+
+
+def _is_own(task: Task) -> bool:
+    """A learner's upload can have a course folder around its notebook."""
+    course = nearest_course(Path.cwd())
+    return is_built_in(task) or (course is not None and task.folder.resolve().parents[2] == course.resolve())
 
 
 def _opened_tasks(content: bytes) -> Iterator[tuple[str, Task | None, str]]:

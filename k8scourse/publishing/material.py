@@ -32,7 +32,7 @@ from k8scourse.course.help.task_card import TaskCard
 from k8scourse.course.working_folder.course_files import plain_notebook, serialize_notebook
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.publishing.pages import generated_pages
-from k8scourse.tasks.model import Task
+from k8scourse.tasks.model import CHECKS_FILE, Task
 from k8scourse.tasks.variants import SELF_STUDY
 
 _MAGIC = re.compile(r"(%%?\w+) *(\S*)")
@@ -113,7 +113,8 @@ class _Collector:
         self._folder = folder
         self._pages = {f"notebooks/{page.file}" for page in outline.pages}
         # A hard link or a copy has the content of the private file, but not its path.
-        graded = folder.glob(f"exercises/*/*/{EXERCISE_FILE}")
+        graded = list(folder.glob(f"exercises/*/*/{EXERCISE_FILE}"))
+        graded += [path.with_name(CHECKS_FILE) for path in graded]
         self._private = {path.read_bytes() for path in (*private, *graded) if path.is_file()} - {b""}
         self._exercises = exercise_ids(folder / "exercises")
 
@@ -168,6 +169,8 @@ class _Collector:
             raise _LineError(f"{task.id} is a milestone, which only the built-in project can have; change its type")
         tasks[task.id] = task
         self._add_file(path.relative_to(self._folder).as_posix())
+        if task.checks:
+            self._add_file(path.with_name(CHECKS_FILE).relative_to(self._folder).as_posix())
 
     def _follow_link(self, lesson: str, link: str) -> None:
         if re.match(r"[\w+.-]+:|[/#?]|$", link):

@@ -8,6 +8,7 @@ from urllib.parse import quote
 
 from k8scourse.content.folders import PUBLISHED_FOLDER
 from k8scourse.course.assignments.exercise_notebook import public_part
+from k8scourse.course.attempts.trust import trust
 from k8scourse.course.launcher.lab import FIRST_PAGE, open_lab, sync_work_folder
 from k8scourse.course.transfer.open_assignment import open_assignment
 from k8scourse.course.working_folder.location import WORK_FOLDER
@@ -60,6 +61,8 @@ class Preview:
         if items:
             issued = datetime.now(UTC).isoformat(timespec="microseconds")
             assignment = LearnerAssignment("Preview", _COURSE_ID, _ASSIGNMENT, issued, _LEARNER, (), items)
+            for item in items:  # The code is the teacher's own.
+                trust(parse_handout(item.content))
             open_assignment(write_assignment_file([assignment]), _LEARNER, self.work)
         self._files = material.files
         self._items = items

@@ -32,6 +32,8 @@ def requirements_digest(content: Mapping[str, Any]) -> str:
     for goal in content["goals"]:
         options = {name: _without(option, ["misconception"]) for name, option in goal.get("options", {}).items()}
         goals.append({**_without(goal, _GOAL_WORDING_KEYS), "options": options})
+        if "code" in goal:  # Its blank lines stand for the rest of checks.py.
+            goals[-1]["code"] = list(filter(str.strip, goal["code"].split("\n")))
     requirements = {**_without(content, _PRESENTATION_KEYS + _DERIVED_KEYS), "goals": goals}
     if content.get("type") in _JUDGED_LIKE:
         requirements["type"] = _JUDGED_LIKE[content["type"]]

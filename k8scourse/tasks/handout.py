@@ -3,7 +3,8 @@
 import hashlib
 import json
 import re
-from collections.abc import Mapping, Sequence
+from collections.abc import Container, Mapping, Sequence
+from dataclasses import dataclass
 from functools import cached_property
 from pathlib import Path
 from typing import Any
@@ -29,8 +30,24 @@ _PART_NAME = re.compile(r"([A-Za-z0-9][A-Za-z0-9.-]*)?")
 """A part's name goes into the first line of an answer cell, and into the name of a file."""
 
 
+@dataclass(frozen=True, eq=False)
 class Handout(Task):
-    """An exercise whose variables are already substituted, and whose hidden goals are placeholders."""
+    """An exercise whose variables are already substituted, and whose hidden goals are placeholders.
+
+    Anybody can write one. Unless the learner has trusted it, its Python goals are placeholders too.
+    """
+
+    is_trusted: bool = False
+
+    @cached_property
+    def untrusted_goals(self) -> Mapping[str, int]:
+        """The points by ID of the goals that only the grader tests, because they depend on untrusted code."""
+        return {} if self.is_trusted else self._with_dependents(lambda goal: "code" in goal)
+
+    def without_code(self) -> Mapping[str, Any]:
+        """Return the content, with a placeholder for each goal that depends on a Python function."""
+        untested = self._with_dependents(lambda goal: "code" in goal)
+        return {**self.raw, "goals": _with_placeholders(self.raw["goals"], untested)}
 
     @cached_property
     def version(self) -> str:
@@ -43,7 +60,10 @@ class Handout(Task):
         return False
 
     def definition(self, variant: Variant) -> Mapping[str, Any]:
-        return self.raw
+        if not self.is_trusted:
+            return self.without_code()
+        goals = [{**goal, "withheld": False} if "code" in goal else goal for goal in self.raw["goals"]]
+        return {**self.raw, "goals": goals}
 
 
 def variant_id(seed: str) -> str:
@@ -54,16 +74,19 @@ def variant_id(seed: str) -> str:
 def serialize_handout(task: Task, variant: Variant, tolerated: Sequence[str] | None = None) -> str:
     """Return one line of JSON with everything that a learner may see of a variant."""
     definition = task.definition(variant)
-    withheld = task.withheld_goals
-    goals = []
-    for number, goal in enumerate(definition["goals"], 1):
-        goals.append(_placeholder(goal) if goal_id(definition["goals"], number) in withheld else goal)
+    goals = _with_placeholders(definition["goals"], task.withheld_goals)
+    # An installation that knows no Python goals would otherwise let them pass.
+    goals = [{**goal, "withheld": True} if "code" in goal else goal for goal in goals]
     public: dict[str, Any] = {"id": task.id, "version": task.version, "variant": variant_id(variant.seed)}
     public |= {key: definition[key] for key in _PUBLIC_KEYS if key in definition}
     public["rules"] = {**definition.get("rules", {}), "penalty": task.penalty}
     if tolerated is not None:
         public[TOLERATED] = tolerated
     return json.dumps({**public, "goals": goals}, separators=(",", ":"))
+
+
+def _with_placeholders(goals: Sequence[Mapping[str, Any]], ids: Container[str]) -> list[Mapping[str, Any]]:
+    return [_placeholder(goal) if goal_id(goals, number) in ids else goal for number, goal in enumerate(goals, 1)]
 
 
 def _placeholder(goal: Mapping[str, Any]) -> dict[str, Any]:

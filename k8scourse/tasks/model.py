@@ -3,7 +3,7 @@
 import dataclasses
 import hashlib
 import json
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property, lru_cache
 from pathlib import Path as FilePath
@@ -31,6 +31,9 @@ from k8scourse.tasks.variants import (
 )
 
 AnswerKind = Literal["manifest", "shell", "choice", "dockerfile"]
+
+CHECKS_FILE = "checks.py"
+"""The file, beside a task's own, with the functions that its goals name under `check`."""
 
 DEFAULT_MAX_STEPS = 2_000
 """The limit on simulation steps and on writes per answer. The course's solutions need fewer than 300 of each."""
@@ -146,11 +149,22 @@ class Goal:
     causes: tuple[Cause, ...] = ()
     test: str = ""
     """The name of the event that `do` causes, such as "Cut the power". The learner can play it with a button."""
+    check: str = ""
+    """The name of the Python function that runs after `do` and `expect`."""
+    code: str = ""
+    """The part of `checks.py` that this function needs."""
+    variant: Mapping[str, Any] = dataclasses.field(default_factory=dict)
+    """The values that it reads."""
+
+    @property
+    def may_send_load(self) -> bool:
+        """Whether its function uses a part of `Cluster` to which autoscalers react."""
+        return ".set_metric" in self.code or ".load" in self.code
 
     @property
     def counts_requests(self) -> bool:
         """Whether the goal looks at the visitors' past requests, even in a nested expectation."""
-        steps = repr((self.do, self.expect, self.causes))
+        steps = repr((self.do, self.expect, self.causes, self.code))
         return any(word in steps for word, record in KEYWORDS.items() if record.counts_requests)
 
     @property
@@ -290,13 +304,20 @@ class Task:
     @cached_property
     def withheld_goals(self) -> Mapping[str, int]:
         """The points by ID of the hidden goals, and of all that come after one."""
+        return self._with_dependents(lambda goal: goal.get("hidden", "question" in goal and self.hides_questions))
+
+    def _with_dependents(self, is_chosen: Callable[[Mapping[str, Any]], bool]) -> dict[str, int]:
         goals = self.raw["goals"]
         withheld: dict[str, int] = {}
         for number, goal in enumerate(goals, 1):
-            is_hidden = goal.get("hidden", "question" in goal and self.hides_questions)
-            if is_hidden or not withheld.keys().isdisjoint(goal_ids(goals, goal.get("after", ()))):
+            if is_chosen(goal) or not withheld.keys().isdisjoint(goal_ids(goals, goal.get("after", ()))):
                 withheld[goal_id(goals, number)] = goal.get("points", 1)
         return withheld
+
+    @property
+    def checks(self) -> list[Mapping[str, Any]]:
+        """The goals that have a Python function, as they are in `raw`."""
+        return [goal for goal in self.raw["goals"] if "code" in goal]
 
     @property
     def hides_questions(self) -> bool:
@@ -516,6 +537,9 @@ def _parse_goal(goals: Sequence[Mapping[str, Any]], index: int) -> Goal:
         title=item.get("title", ""),
         hints=tuple(item.get("hints", ())),
         test=item.get("test", ""),
+        check=item["check"] if "code" in item else "",
+        code=item.get("code", ""),
+        variant=item.get("variant", {}),
     )
 
 

@@ -89,6 +89,8 @@ class AssignedVariant:
     """The members of the group that shares it."""
     hides_questions: bool = False
     """Whether questions without the key `hidden` were hidden."""
+    checks: Mapping[str, Any] = field(default_factory=dict)
+    """The result of `python_checks` for that version, so that editing checks.py does not lose it."""
     earlier: tuple[AssignedVariant, ...] = ()
     """What the learner had received before each correction, oldest first. They may not have opened the new file."""
 

@@ -7,6 +7,7 @@ In other applications, the cell shows the workbench itself, and `%lesson` shows 
 from typing import Any
 
 import comm
+from IPython.core.error import UsageError
 from IPython.core.magic import Magics, line_magic, magics_class, no_var_expand
 from IPython.display import display
 
@@ -47,6 +48,18 @@ class WorkbenchMagics(Magics):
     def handout(self, line: str) -> None:
         """%handout JSON: open the exercise that an instructor's notebook contains."""
         self._open_exercise(self._course.select_handout(line))
+
+    @no_var_expand
+    @line_magic
+    def trust(self, line: str) -> None:
+        """%trust chapter/slug: show the Python checks of an assigned exercise, and a button that lets them run here."""
+        from k8scourse.tasks.handout import Handout
+        from k8scourse.widgets.trust_prompt import trust_prompt
+
+        task, _ = self._course.task(self._course.select(line))
+        if not (isinstance(task, Handout) and task.checks):
+            raise UsageError(f"{task.id} has no Python checks from an assignment, so there is nothing to trust")
+        display(trust_prompt(task, lambda: self._course.trust(task.id)))
 
     @line_magic
     def workbench(self, line: str) -> None:

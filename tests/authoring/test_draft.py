@@ -23,9 +23,16 @@ pytestmark = pytest.mark.slow
 
 TUTORIAL = (Path(__file__).parents[2] / "docs" / "first-exercise.md").read_text("utf-8")
 BLOCKS = re.findall(r"```\w+\n(.*?)```", TUTORIAL, re.DOTALL)
-START, SCRIPT, DRAFT, GOALS, TASK, WRONG, ALTERNATIVE = BLOCKS[1:8]
-VARIABLES, HIDDEN_GOAL, VALIDATE, TRY_WRONG_ANSWERS, TRY_ANSWER, TRY_GRADING = BLOCKS[8:]
-CHECK, NBVAL = VALIDATE.splitlines()
+START, SCRIPT, DRAFT, GOALS, TASK, WRONG, VARIABLES = BLOCKS[1:8]
+CHECKS, TRIAL, PYTHON_GOAL, VALIDATE, TRY_WRONG_ANSWERS, TRY_ANSWER, TRY_GRADING = BLOCKS[8:]
+CHECK, BUILD, NBVAL = VALIDATE.splitlines()
+ALTERNATIVE = """\
+alternatives:
+- description: The Service is created without `expose`.
+  answer: |
+    kubectl create service clusterip web --tcp=8080:80
+    kubectl set resources deployment web --limits=memory=128Mi
+"""
 FOLDER = Path("exercises/apps/publish-web")
 
 MANIFEST = """\
@@ -75,22 +82,23 @@ def test_the_tutorial_leads_to_a_valid_exercise(capsys: pytest.CaptureFixture[st
     assert run(DRAFT) == 2
 
 
-def test_the_tutorial_varies_the_exercise_hides_a_goal_and_tries_answers(monkeypatch, capsys) -> None:
+def test_the_tutorial_varies_the_exercise_adds_a_check_and_tries_answers(monkeypatch, capsys) -> None:
     assert main(["course", "init", "my-course"]) == 0
     monkeypatch.chdir("my-course")
     Path("start.yaml").write_text(START)
     Path("solution.sh").write_text(SCRIPT)
     assert run(DRAFT) == 0
     edit("task: .*\n", TASK)
-    edit(r"\Z", WRONG + ALTERNATIVE)
+    edit(r"\Z", WRONG)
     edit("8080", "$(port)")
     edit("128Mi", "$(memory)")
     edit(r"\Z", VARIABLES)
-    edit("- id: deployment-web-resources\n", r"\g<0>  hidden: true\n")
-    assert HIDDEN_GOAL in (FOLDER / "exercise.yaml").read_text()
-    assert run(CHECK) == 0
+    exec(CHECKS + TRIAL, {})
+    (FOLDER / "checks.py").write_text(CHECKS)
+    edit("(?m)^solution:", PYTHON_GOAL + "solution:")
+    assert run(CHECK) == run(BUILD) == 0
     nbval = subprocess.run([sys.executable, "-m", *NBVAL.split()], capture_output=True, text=True, check=False)
-    assert " 1 passed" in nbval.stdout
+    assert " 4 passed" in nbval.stdout
 
     capsys.readouterr()
     assert run(TRY_WRONG_ANSWERS) == 0
@@ -100,7 +108,7 @@ def test_the_tutorial_varies_the_exercise_hides_a_goal_and_tries_answers(monkeyp
     Path("answer.sh").write_text(SCRIPT.replace("8080", port).replace("128Mi", memory))
     assert run(TRY_ANSWER) == 0
     printed = capsys.readouterr().out
-    assert "Score: 4 of 4 points" in printed and "3 of 3 points; your instructor checks 1 more" in printed
+    assert "Score: 5 of 5 points" in printed and "4 of 4 points; your instructor checks 1 more" in printed
 
     Path("secret.txt").write_text("0123456789abcdef" * 4)  # With this secret, Ada's port is not 8080.
     settings = Path("course.yaml").read_text().replace("[deployments/", "[apps/publish-web, deployments/")
@@ -111,7 +119,7 @@ def test_the_tutorial_varies_the_exercise_hides_a_goal_and_tries_answers(monkeyp
     shutil.copy(*copy_answer.split()[1:])
     assert run(grade_class) == 0
     ada, _ = csv.DictReader(Path("grades/homework/final-grades.csv").read_text("utf-8-sig").splitlines())
-    assert ada["state"] == "final" and 0 < float(ada["apps/publish-web"]) < 4
+    assert ada["state"] == "final" and 0 < float(ada["apps/publish-web"]) < 5
     assert "Where you lost points" in Path("grades/homework/reports/ada.html").read_text("utf-8")
 
 

@@ -10,6 +10,7 @@ from k8scourse.cli.main import main
 from k8scourse.cli.publishing import material_of
 from k8scourse.content.current_outline import course_outline
 from k8scourse.content.folders import using_course
+from k8scourse.content.outline import OutlineError
 from k8scourse.course.on_call.next_incident import finished_chapters
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.publishing.checks import prerequisite_warnings
@@ -49,6 +50,18 @@ def test_the_start_page_leads_to_the_widgets_but_to_no_chapter_that_is_left_out(
     assert "11-releasing-and-routing" not in start
     with using_course(course):
         assert "widgets.ipynb" in [page.file for page in course_outline().reference]
+
+
+def test_only_the_checks_of_practice_tasks_are_published(course: Path) -> None:
+    edit(course / TASK_FILE, "  - goal:", "  - check: practice\n    goal:")
+    (course / TASK_FILE).with_name("checks.py").write_text("def practice(cluster): ...")
+    add_cell(course / LESSON, "%task pods/heartbeat")
+    files = material_of(load_course(course)).files
+    assert [name for name in files if name.endswith(".py")] == ["exercises/labs/tasks/checks.py"]
+    shutil.copy(course / "exercises/pods/heartbeat/checks.py", course / "notebooks/labs/helpers.py")
+    add_cell(course / LESSON, "[helpers](helpers.py)")
+    with pytest.raises(OutlineError, match="a graded exercise"):
+        material_of(load_course(course))
 
 
 def test_prerequisites_that_are_left_out_or_come_later_are_named(course: Path) -> None:

@@ -57,7 +57,19 @@ RESULTS = (
 """The classes that nobody imports, but whose members the callers of public functions use."""
 
 _CHOSEN_MEMBERS: Mapping[str, Sequence[str]] = {
-    "Attempt": ("open", "cluster", "run", "write", "choose", "undo", "redo", "start_over", "next_hint", "check"),
+    "Attempt": (
+        "open",
+        "cluster",
+        "run",
+        "write",
+        "choose",
+        "undo",
+        "redo",
+        "start_over",
+        "next_hint",
+        "check",
+        "trust",
+    ),
     "ClusterControl": ("load_fixture", "with_defaults"),
     "ManifestEditor": ("value", "text", "result", "controls", "apply", "bind", "on_apply", "observe", "close"),
     "TerminalSession": ("prompt", "run", "feed", "poll", "interrupt", "eof", "complete", "exit_code"),

@@ -22,6 +22,11 @@ _ANSWER_INSTRUCTIONS = (
     "Without the workbench, type your answer in the cell and run it."
 )
 
+_TRUST_INSTRUCTIONS = (
+    "Your instructor has written some tests of this exercise in Python. The grader always runs them, but **Check** "
+    "does so only after you have trusted them. To read the code, run the next cell. Then select **Trust this code**."
+)
+
 _LOAD = "%reload_ext k8scourse"  # Unlike %load_ext, this prints no warning when it runs again.
 
 
@@ -90,6 +95,9 @@ def _cells(task: Task, variant: Variant, magic: str) -> Iterator[dict[str, Any]]
     yield _cell("markdown", _introduction(task, instance))
     setup = f"# Run this cell if the workbench is not open.\n{_LOAD}\n{magic}"
     yield _cell("code", setup, jupyter={"source_hidden": True}, editable=False)
+    if isinstance(task, Handout) and task.checks:
+        yield _cell("markdown", f"## Python checks\n\n{_TRUST_INSTRUCTIONS}")
+        yield _cell("code", f"%trust {task.id}")
     yield _cell("markdown", f"## Your answer\n\n{_ANSWER_INSTRUCTIONS}")
     for part in task.parts:
         yield _cell("code", answer_cell(task, instance, part), k8scourse={"language": part.language})

@@ -13,6 +13,7 @@ __lazy_modules__ = [
 
 import json
 from collections.abc import Callable
+from contextlib import suppress
 from dataclasses import replace
 from pathlib import Path
 from tempfile import TemporaryDirectory
@@ -22,6 +23,7 @@ from k8scourse.content.loader import find_task
 from k8scourse.course.assignments.exercise_notebook import handout_notebook, page_notebook
 from k8scourse.course.attempts.answer_text import answers_digest
 from k8scourse.course.attempts.attempt import Attempt, attempt_path, check_of, work_digest
+from k8scourse.course.attempts.trust import with_trust
 from k8scourse.course.help.unapplied import files_to_try
 from k8scourse.course.working_folder.course_files import cell_sources, plain_notebook, serialize_notebook
 from k8scourse.course.working_folder.location import FOLDER as ATTEMPTS_FOLDER
@@ -252,7 +254,7 @@ def _replayed[T](item: Item, log: bytes, look: Callable[[Attempt], T]) -> T | No
         path.parent.mkdir(parents=True)
         path.write_bytes(log)
         try:
-            task = parse_handout(item.content) if item.kind == "exercise" else find_task(item.id)
+            task = with_trust(parse_handout(item.content)) if item.kind == "exercise" else find_task(item.id)
             return look(Attempt(task, task.variant(item.variant or SELF_STUDY), folder))
         except Exception:  # noqa: BLE001 - whatever the cause, the learner must be able to hand in their work
             return None
@@ -266,6 +268,10 @@ def item_status(assignment: LearnerAssignment, item: Item, claim: Claim, read: R
         return ItemStatus(item.title, "empty", "No answer")
     if item.kind == "question":
         return ItemStatus(item.title, "done", pluralize(len((read(assignment.path(item)) or b"").split()), "word"))
+    if item.kind == "exercise":
+        with suppress(*MALFORMED):
+            untrusted = with_trust(parse_handout(item.content)).untrusted_goals
+            item = replace(item, hidden_points=item.hidden_points + sum(untrusted.values()))
     is_unfinished = item.kind == "exercise" and (claim.check is None or claim.check.earned < item.points)
     log = read(log_name(item)) if is_unfinished else None
     if log and (omission := _replayed(item, log, lambda attempt: _omission(attempt, item, claim))):

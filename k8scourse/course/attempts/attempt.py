@@ -30,6 +30,7 @@ from k8scourse.checking.task_session import TaskSession
 from k8scourse.content.loader import find_task
 from k8scourse.course.attempts.answer_text import all_answers, answers_digest, file_answers
 from k8scourse.course.attempts.course_command import run_course_command
+from k8scourse.course.attempts.trust import trust, with_trust
 from k8scourse.course.help.hints import Hint, Hints, current_hints, is_followed
 from k8scourse.course.help.walkthrough import WalkthroughStep, walkthrough_of
 from k8scourse.course.on_call import next_incident
@@ -51,6 +52,7 @@ from k8scourse.host.filenames import is_portable
 from k8scourse.session.action_log import START_OVER, ActionLog, has_work, setting
 from k8scourse.session.actions import Action, is_log
 from k8scourse.session.event_sourcing import EventSourcedSession
+from k8scourse.session.snapshots import Snapshots
 from k8scourse.tasks.answer_cells import as_answers, starting_answers
 from k8scourse.tasks.assignment_file import FOLDER as ASSIGNMENTS
 from k8scourse.tasks.assignment_file import MANIFEST, read_manifest
@@ -374,6 +376,19 @@ class Attempt(EventSourcedSession):
             self.note_requested_check()
         return finish(self.check_in_steps(diagnoses=diagnoses))
 
+    def trust(self) -> None:
+        """Let Check run the Python goals of an assigned exercise on this computer. Until then, only the grader does.
+
+        That code can do anything that you can, so call this only for an assignment from your instructor.
+        """
+        if isinstance(self.task, Handout) and self.task.untrusted_goals:
+            self.task = trust(self.task)
+            self.instance = self.task.instance(self.variant)
+            self.result = None
+            self._checks = EarlierChecks()
+            self._snapshots = Snapshots()
+            self._replay()
+
     def note_requested_check(self) -> None:
         """Mark the present work in the log as one that the learner has asked to check, unlike a live tick."""
         self.sync()
@@ -558,7 +573,7 @@ def _assigned_task(task_id: str, seed: str, folder: str | PathLike[str] | None) 
         assignment = read_manifest(path.read_bytes())
         for item in assignment.items if assignment else ():
             if (item.kind, item.id, item.variant) == ("exercise", task_id, seed):
-                return parse_handout(item.content)
+                return with_trust(parse_handout(item.content))
     return None
 
 

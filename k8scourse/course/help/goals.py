@@ -29,9 +29,14 @@ from k8scourse.course.help.unapplied import unapplied_files
 from k8scourse.course.project.project_files import UNPORTABLE, project_files, unportable_files
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.simulation.engine import StepLimitError
+from k8scourse.tasks.handout import Handout
 from k8scourse.tasks.model import Goal, Task, TaskInstance
 from k8scourse.tasks.project import EARLIER
 
+_UNTRUSTED = (
+    "The grader will test the goals that are written in Python. To test them here too, run `%trust {}` in a cell of "
+    "the notebook, and select **Trust this code**."
+)
 _OWN_WORDS = ("remark", "unforeseen", "rule violation", "not simulated", "too long")
 """The kinds of problem whose text is our Markdown. The others quote a program, and are shown as they are."""
 
@@ -119,6 +124,8 @@ def score_text(passed: int, total: int, result: TaskResult) -> str:
 def problems_of(task: Task, session: TaskSession, result: TaskResult) -> list[Problem]:
     """Return why goals could not be checked, and where the files and the cluster differ."""
     problems = [_problem(PROBLEM_HEADINGS[result.problem.kind], result.problem)] if result.problem else []
+    if isinstance(task, Handout) and task.untrusted_goals:
+        problems.append(Problem(_UNTRUSTED.format(task.id)))
     # While Check points to a mistake, a remark would repeat it, or distract from it.
     has_mistake = any(goal.diagnosis and goal.diagnosis.quoted for goal in result.goals)
     left_out = ("missing", "remark") if has_mistake else ("missing",)

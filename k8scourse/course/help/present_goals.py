@@ -35,7 +35,7 @@ def observable_goals(task: Task, instance: TaskInstance) -> list[Goal]:
     for goal in instance.goals:
         keywords = {keyword for action in goal.do for keyword in action.value}
         is_passive = keywords <= _WAITING_ACTIONS or keywords <= _LOOKING_ACTIONS
-        if is_passive and goal.expect and not (goal.test or is_added_goal(goal.id)):
+        if is_passive and goal.expect and not (goal.test or goal.check or is_added_goal(goal.id)):
             goals.append(goal)
     return goals
 

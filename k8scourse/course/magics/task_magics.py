@@ -92,6 +92,7 @@ class CourseMagics(Magics):
 
     def select_handout(self, text: str) -> str:
         """Select the exercise that an instructor's notebook contains as JSON, and return its ID."""
+        from k8scourse.course.attempts.trust import with_trust
         from k8scourse.tasks.handout import parse_handout
 
         hide_real_clusters(self.shell)
@@ -101,9 +102,15 @@ class CourseMagics(Magics):
             raise UsageError(f"this cell is damaged ({error}); undo your change or get the notebook again") from None
         if handout.id not in self._handouts or self._handouts[handout.id].raw != handout.raw:
             self._attempts.pop((handout.id, handout.raw["variant"]), None)
-            self._handouts[handout.id] = handout
+            self._handouts[handout.id] = with_trust(handout)
             self._seeds[handout.id] = handout.raw["variant"]
         return handout.id
+
+    def trust(self, name: str) -> None:
+        """Let the Python checks of a selected handout run, as the learner has asked."""
+        attempt = self.attempt(name)
+        attempt.trust()
+        self._handouts[name] = attempt.task
 
     def task(self, name: str) -> tuple[Task, Variant]:
         """Return a task and its selected variant. Raises UsageError."""

@@ -22,7 +22,7 @@ def task_report(task: Task, variant: Variant, log: ActionLog) -> Report:
         case [chapters, faults, distraction, files]:
             report.spoilers = {"draw": [chapters, faults, distraction], "options": log.settings.get("options")}
     if isinstance(task, Handout):
-        report.spoilers["handout"] = task.raw
+        report.spoilers["handout"] = task.without_code()
     # The name of an option can tell whether it is the right one.
     if choices := {action.target: action.text for action in log.actions if action.kind == "choose"}:
         report.spoilers["choices"] = choices

@@ -5,6 +5,7 @@ from collections import defaultdict
 from collections.abc import Mapping, Sequence
 from dataclasses import asdict, replace
 from datetime import datetime
+from functools import partial
 from pathlib import Path
 from typing import Any
 
@@ -14,7 +15,7 @@ from k8scourse.host.build import build_id
 from k8scourse.host.encoding import decode_text
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError, ScenarioDiagnostic
 from k8scourse.tasks.digests import requirements_digest, start_digest
-from k8scourse.tasks.earlier_versions import earlier_versions
+from k8scourse.tasks.earlier_versions import earlier_versions, python_checks
 from k8scourse.tasks.exams.model import Exam
 from k8scourse.tasks.model import Task
 from k8scourse.tasks.variants import AssignedVariant, Variant, parse_options
@@ -46,6 +47,7 @@ def write_record(task: Task, folder: Path, learners: Sequence[Learner], secret: 
             faults=task.answer_key(variant) if isinstance(task, Exam) else "",
             options=task.drawn_options(variant),
             hides_questions=task.hides_questions,
+            checks=python_checks(task),
         )
         earlier = [
             old for old in received(task, variant.seed) if (old.version, old.text) != (entry.version, entry.text)
@@ -55,7 +57,11 @@ def write_record(task: Task, folder: Path, learners: Sequence[Learner], secret: 
         path = _path(task, folder)
         path.parent.mkdir(parents=True, exist_ok=True)
         with atomic_write(path) as file:
-            file.write(json.dumps(assigned, indent=1, default=asdict))
+            file.write(json.dumps(assigned, indent=1, default=partial(asdict, dict_factory=_without_empty_checks)))
+
+
+def _without_empty_checks(fields: list[tuple[str, Any]]) -> dict[str, Any]:
+    return {name: value for name, value in fields if value or name != "checks"}
 
 
 def _digests(task: Task, variant: Variant) -> tuple[str, str]:

@@ -37,6 +37,7 @@ _GITIGNORE = """\
 !/schemas/*.schema.json
 !/exercises/*/order.txt
 !/exercises/*/*/*.yaml
+!/exercises/*/*/checks.py
 !/notebooks/*/*.ipynb
 !/notebooks/*/*.md
 !/notebooks/*/*.yaml

@@ -26,6 +26,7 @@ from k8scourse.grading.execution.workers import (
     WorkerTimeoutError,
 )
 from k8scourse.host.encoding import read_text
+from k8scourse.tasks.model import CHECKS_FILE
 
 LOCAL = "local"
 """The address that starts a cluster on this machine."""
@@ -110,4 +111,5 @@ def _remote_request(request: WorkerRequest) -> dict[str, Any]:
 def _read_exercise(root: Path, name: str, _digest: str) -> tuple[tuple[str, str], ...]:
     task = task_path(name, root)
     paths = [task] if task.is_file() else sorted(task.glob("*.y*ml"))
+    paths += (task.parent if task.is_file() else task).glob(CHECKS_FILE)
     return tuple((path.relative_to(root).as_posix(), read_text(path)) for path in paths)

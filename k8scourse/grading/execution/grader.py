@@ -462,7 +462,7 @@ class _Grading:
             if grade.earned == grade.points:
                 break
             earlier = self._check_version(at_version(task, version), attempt)
-            if not _may_be_better(earlier, grade):
+            if not _may_be_better(earlier, grade) or _is_repaired_check(earlier, grade):
                 continue
             if earlier.earned is None or any(one.version == version for one in received(task, attempt.variant.seed)):
                 grade = replace(earlier, version=task.version)
@@ -521,6 +521,12 @@ def _may_be_better(other: Grade, grade: Grade) -> bool:
     if other.earned is None or grade.earned is None:
         return other.earned in (None, other.points)
     return (most_points(other), other.earned) > (most_points(grade), grade.earned)
+
+
+def _is_repaired_check(earlier: Grade, grade: Grade) -> bool:
+    """Return whether an earlier Python check has no verdict, and its version meets no goal that now fails."""
+    has_stopped = earlier.result and (earlier.result["problem"] or {}).get("traceback")
+    return bool(has_stopped) and grade.earned is not None and _lost_goals(grade) <= _lost_goals(earlier)
 
 
 def _lost_goals(grade: Grade) -> set[str]:

@@ -26,7 +26,7 @@ from k8scourse.grading.submissions.attempt_logs import read_attempt, with_saved_
 from k8scourse.grading.submissions.discovery import read_file
 from k8scourse.grading.submissions.notebooks import UnreadableNotebookError, read_notebook
 from k8scourse.tasks.assignment_file import read_manifest
-from k8scourse.tasks.earlier_versions import at_version, earlier_versions
+from k8scourse.tasks.earlier_versions import at_version, with_python_checks
 from k8scourse.tasks.model import Task
 from k8scourse.tasks.variants import AssignedVariant, Variant, parse_options
 
@@ -162,9 +162,7 @@ def _unpack(files: tuple[tuple[str, str], ...]) -> TemporaryDirectory[str]:
 
 def _requested_task(request: WorkerRequest) -> Task:
     root = _unpack(request["files"]).name if "files" in request else request["root"]
-    task = _load_task(
-        request["exercise"], root, request["version"], request["digest"], request["penalty"], request["id"]
-    )
+    task = _load_task(root, *(request[key] for key in ("exercise", "version", "checks", "digest", "penalty", "id")))
     return _as_received(task, request["seed"], request["received"], request["variant digest"])
 
 
@@ -181,11 +179,13 @@ def _as_received(task: Task, seed: str, received_json: str, variant_digest: str)
 
 
 @lru_cache(maxsize=256)
-def _load_task(name: str, root: str, version: str, digest: str, penalty: float | None, graded_id: str) -> Task:
+def _load_task(
+    root: str, name: str, version: str, checks: str, digest: str, penalty: float | None, graded_id: str
+) -> Task:
     """Load and cache the task being graded, so that later file changes have no effect."""
     task = (load_task(task_path(name, Path(root))) if root else find_task(name)).with_penalty(penalty)
-    if version in earlier_versions(task):
-        task = at_version(task, version)
+    if version != task.version:  # The earlier checks are in the course's records, which a worker does not have.
+        task = with_python_checks(at_version(task, version), json.loads(checks))
     if task.grading_digest != digest:
         raise _OutdatedRequestError
     return task if task.id == graded_id else replace(task, id=graded_id)

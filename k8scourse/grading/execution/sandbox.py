@@ -2,7 +2,7 @@
 
 This is the second barrier. The first is that the cluster of an answer has no access to the host; this one limits the
 damage of a bug in the first. It is an audit hook (PEP 578), so it behaves the same on every platform and in a thread of
-a Dask worker. It does not contain arbitrary Python code (answers are data and are never executed), and it does not hide
+a Dask worker. It does not contain arbitrary Python code (only the teacher's checks run), and it does not hide
 whether a path exists, because Python does not audit `stat`.
 """
 

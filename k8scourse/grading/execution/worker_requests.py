@@ -7,6 +7,7 @@ from pathlib import Path
 from typing import Any
 
 from k8scourse.content.loader import is_built_in
+from k8scourse.tasks.earlier_versions import python_checks
 from k8scourse.tasks.model import Task
 
 WorkerRequest = Mapping[str, Any]
@@ -67,6 +68,7 @@ def _name(task: Task, seed: str) -> dict[str, Any]:
         "id": task.id,
         "root": root,
         "version": task.version,
+        "checks": json.dumps(python_checks(task)),
         "digest": task.grading_digest,
         "received": json.dumps([variant.values, task.drawn_options(variant)]),
         "variant digest": task.variant_digest(variant),

@@ -18,6 +18,7 @@ from k8scourse.grading.submissions.doubts import SHARED_ID
 _PENDING = "pending, so not exported (correct the files, or set the points)"
 _OTHER_VARIANT = "pending: worked in another variant (if it is a classmate's, list the learner under `accept_variant`)"
 _REPAIRS = "pending: an answer works in a way that the task does not foresee (accept or refuse it in the review)"
+_STOPPED_CHECK = "pending: a Python check has no verdict (correct checks.py and grade again, or set the points)"
 SIMILAR = "has a classmate's values, which is no proof of copying"
 _IDENTICAL_LOGS = "logs that are identical, or copied and continued (no points were deducted)"
 
@@ -95,7 +96,9 @@ def _pending_warnings(record: LearnerGrades, marks: FinalGrades, logs: Identical
     tasks_by_reason: defaultdict[str, list[str]] = defaultdict(list)
     for grade, mark in _pending(record, marks):
         about = f"{record.learner}, {mark.exercise}"
-        if mark.attention == UNKNOWN_TIME:
+        if trace := grade.result and (grade.result["problem"] or {}).get("traceback"):
+            yield _STOPPED_CHECK, f"{about}: {' '.join(trace.split())}"
+        elif mark.attention == UNKNOWN_TIME:
             yield (
                 f"pending: {UNKNOWN_TIME} (enter it on the review page, or use `--received [LEARNER=]TIME`)",
                 record.learner,
