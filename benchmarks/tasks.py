@@ -11,11 +11,12 @@ from collections.abc import Callable, Iterable, Iterator
 from dataclasses import replace
 from functools import partial
 from pathlib import Path
+from statistics import median
 from subprocess import PIPE, Popen
 from tempfile import TemporaryDirectory
 
 from benchmarks.baseline import BASELINE, ROOT, baseline_checkout
-from benchmarks.measure import Measurement, alternately, best_of, report_parts
+from benchmarks.measure import Measurement, best_of, report_parts
 from k8scourse.content.folders import content_dir
 from k8scourse.content.loader import exercise_ids, find_task, load_solution, load_task, task_ids
 from k8scourse.course import Attempt
@@ -142,7 +143,9 @@ def goal_test(test: str) -> Callable[[], float]:
 
 
 def measure_python() -> list[Measurement]:
-    in_python, in_yaml = alternately(15, goal_test("  check: run_again"), goal_test(_YAML_TEST))
+    tests = goal_test("  check: run_again"), goal_test(_YAML_TEST)
+    rounds = [[test() for test in tests] for _ in range(15)]  # They alternate, so that other work slows both alike.
+    in_python, in_yaml = map(median, zip(*rounds, strict=True))
     return [Measurement("a Python goal", in_python, "the same goal in YAML", in_yaml, limit=1.25)]
 
 

@@ -17,7 +17,7 @@ from copy import deepcopy
 from dataclasses import dataclass, field, replace
 from functools import lru_cache
 from types import CodeType, FrameType
-from typing import Any, NoReturn
+from typing import Any, NoReturn, Self
 
 from k8scourse.api import Cluster
 from k8scourse.checking.answer_cluster import UNKNOWN_RESPONSE, AnswerBackend
@@ -145,18 +145,15 @@ class _TestCluster(Cluster):
     """Records commands, and stops at a result that is not known. The learner's aliases and contexts do not apply."""
 
     def __init__(self, run: _Run) -> None:
-        self.internals = run.backend.cluster.internals
-        self.internals.forget_clients()
-        self.starting_state = run.backend.start
+        vars(self).update(vars(run.backend.cluster))
+        self.control.forget_clients()
         self._run = run
 
-    def fork(self) -> Any:
+    def fork(self) -> Self:
         """Return an ordinary cluster to functions such as those of `expect`, which judge unknown results themselves."""
-        if sys._getframe(1).f_code.co_filename == CHECKS_FILE:
-            return super().fork()
-        fork = Cluster.__new__(Cluster)
-        fork.internals = self.internals.fork()
-        fork.starting_state = self.starting_state
+        fork = super().fork()
+        if sys._getframe(1).f_code.co_filename != CHECKS_FILE:
+            fork.__class__ = Cluster  # pyright: ignore[reportAttributeAccessIssue]
         return fork
 
     def kubectl(self, command: str | list[str], *arguments: Any, check: bool = False, **options: Any) -> Output:
@@ -190,7 +187,7 @@ class _TestCluster(Cluster):
         return super().load
 
     def _kubectl(self, *arguments: Any, guard: Any = None, **options: Any) -> Any:
-        is_original = self.internals is self._run.backend.cluster.internals
+        is_original = self.view is self._run.backend.cluster.view
         return super()._kubectl(
             *arguments, guard=guard or (self._run.backend.guard if is_original else None), **options
         )

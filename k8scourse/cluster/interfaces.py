@@ -292,6 +292,10 @@ class ClusterControl(Protocol):
         """Make a copy the cluster of a task: what the export lacks does not exist, and a changed container runs."""
         ...
 
+    def forget_clients(self) -> None:
+        """Start with a new shell and new kubeconfigs, as on another computer."""
+        ...
+
     def set_visitors(self, config: VisitorsConfig | None) -> None:
         """Replace the visitors with new ones, whose counts start at zero, or with none."""
         ...

@@ -73,7 +73,7 @@ def solution(learner: str) -> str:
 @pytest.mark.fast
 def test_the_example_is_valid(capsys) -> None:
     assert main(["course", "check", "--variants", "1"]) == 0
-    assert "1 task: 1 passed" in capsys.readouterr().out
+    assert "2 tasks: 2 passed" in capsys.readouterr().out
 
 
 @pytest.mark.fast

@@ -5,7 +5,7 @@ minutes: 10
 variables:
   seconds: {integer: [5, 20]}
 task: |
-  A monitoring tool needs a sign of life. Create a Pod named `heartbeat` that uses the image `busybox:1.37`.
+  A monitoring tool needs a sign of life. Create a Pod named `heartbeat`. A small image with a shell, such as `busybox:1.37`, is enough.
 goals:
   - id: runs
     goal: The Pod `heartbeat` runs and is ready.
@@ -22,3 +22,5 @@ wrong_answers:
   - replace: [">>", ">"]
     fails: grows
     misconception: "`>` appends to a file."
+equivalent_mutants:
+  - {mutation: "*: -c becomes -cx", reason: The shell then only prints its commands too.}
