@@ -203,7 +203,7 @@ def validate(tasks: Sequence[Task], variants: int, out: TextIO, *, is_quick: boo
 
 
 def _validate(task: Task, variants: int, is_quick: bool) -> ValidationReport:
-    if task.type == "experiment":
+    if task.policy.has_controls:
         return validate_experiment(task, is_quick=is_quick)
     if isinstance(task, Exam):
         errors = list(private_exam_errors(task)) if isinstance(task, PrivateExam) and not is_quick else []

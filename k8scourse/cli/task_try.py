@@ -96,7 +96,7 @@ def _reply_of_check(task: Task, answers: Mapping[str, str]) -> str:
     if task.policy.has_notebook:  # A learner has only the handout, without the solution and the hidden tests.
         task = replace(parse_handout(public_part(task, variant)), is_trusted=True)
         variant = task.variant(task.raw["variant"])
-    return str(check_answer(task, variant, answers, diagnoses=not task.policy.is_timed))
+    return str(check_answer(task, variant, answers, diagnoses=task.policy.is_diagnosed))
 
 
 def _graded(task: Task, answers: Mapping[str, str], worker: Worker) -> LearnerGrades:

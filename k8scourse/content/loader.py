@@ -332,7 +332,7 @@ def load_all(paths: Sequence[FilePath], *, with_solutions: bool = False) -> list
     for path in paths:
         try:
             task = load_task(path, strict=True)
-            if with_solutions and not isinstance(task, Exam) and task.type != "experiment":
+            if with_solutions and not isinstance(task, Exam) and not task.policy.has_controls:
                 load_solution(task)
             tasks.append(task)
         except InvalidScenarioFileError as error:

@@ -43,7 +43,7 @@ def check_notebook(path: Path) -> list[TaskResult]:
         for part in answers:
             if task.part(part) is None:
                 raise UnreadableNotebookError(f'answers the part "{part}", which {name} does not have')
-        results.append(check_answer(task, task.variant(seed), answers, diagnoses=not task.policy.is_timed))
+        results.append(check_answer(task, task.variant(seed), answers, diagnoses=task.policy.is_diagnosed))
     return results
 
 

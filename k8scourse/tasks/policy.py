@@ -1,7 +1,8 @@
 """The types of task, and what follows from each: what is hidden, what blocks a solution, and what Check may say.
 
 A task declares its type with the key `type`. Other code asks the task's `Policy`, and never tests the type's name, so a
-new type needs only an entry in `POLICIES`.
+new type needs only an entry in `POLICIES`. A decision that follows from the flags is a property here, so that it stands
+once: the workbench, `task try` and a replay all ask `is_diagnosed`, and none of them knows that an exam is not.
 """
 
 from collections.abc import Mapping
@@ -49,6 +50,26 @@ class Policy:
     def pictures_hide_causes(self) -> bool:
         """Whether pictures, marks and previews show only symptoms."""
         return self.hides_faults or self.is_timed or self.ships_program
+
+    @property
+    def is_diagnosed(self) -> bool:
+        """Whether Check explains a failed goal while the learner works."""
+        return not self.is_timed
+
+    @property
+    def has_preview(self) -> bool:
+        """Whether the goals and the files are shown before the task is opened."""
+        return not (self.is_timed or self.is_drawn)
+
+    @property
+    def has_public_solution(self) -> bool:
+        """Whether the book may show the solution. An exercise is graded, even if a lesson opens it."""
+        return not (self.has_notebook or self.is_drawn)
+
+    @property
+    def has_retakes(self) -> bool:
+        """Whether a learner who needed help is offered a fresh variant."""
+        return not (self.has_notebook or self.continues_project or self.is_drawn)
 
 
 EXAM = "exam"

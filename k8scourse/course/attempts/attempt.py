@@ -262,8 +262,7 @@ class Attempt(EventSourcedSession):
     @property
     def retake(self) -> str:
         """The key of a fresh variant of a lesson's task that was solved with help, or ""."""
-        policy = self.task.policy
-        if policy.has_notebook or policy.continues_project or policy.is_drawn or isinstance(self.task, Handout):
+        if not self.task.policy.has_retakes or isinstance(self.task, Handout):
             return ""
         if not (self.had_help and self.setting("solved", bool)):
             return ""
@@ -400,7 +399,7 @@ class Attempt(EventSourcedSession):
         answers = self.answers()
         signature = self.signature
         work = work_digest(self.action_log.actions)
-        diagnoses = diagnoses and not self.task.policy.is_timed
+        diagnoses = diagnoses and self.task.policy.is_diagnosed
         result = yield from check_session(self.session, answers, self._checks, diagnoses=diagnoses)
         self.result = result
         self._result_signature = signature

@@ -79,8 +79,7 @@ class TaskCard:
     def files(self) -> dict[str, str]:
         """The files with which the task opens, except for empty ones."""
         # A milestone and an incident start with the learner's own files.
-        policy = self.task.policy
-        if self.task.project or policy.is_timed or policy.is_drawn:
+        if self.task.project or not self.task.policy.has_preview:
             return {}
         return {path: text for path, text in self.task.instance(self.variant).files.items() if text.strip()}
 
@@ -92,7 +91,7 @@ class TaskCard:
     @property
     def goals(self) -> list[GoalView]:
         """The goals that are known before the task is opened."""
-        if self.task.policy.is_timed or self.task.policy.is_drawn:
+        if not self.task.policy.has_preview:
             return []
         goals = goals_of(self.task.instance(self.variant), None, has_feedback=False)
         return [goal for goal in goals if not is_added_goal(goal.id)]

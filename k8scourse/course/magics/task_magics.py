@@ -168,7 +168,7 @@ class CourseMagics(Magics):
             raise UsageError(f'{task.id} has no part "{part}"; write {expected}')
         answers = self._answers.setdefault(task.id, {})
         answers[part] = cell
-        result = self.results[task.id] = check_answer(task, variant, answers, diagnoses=not task.policy.is_timed)
+        result = self.results[task.id] = check_answer(task, variant, answers, diagnoses=task.policy.is_diagnosed)
         attempt = self.attempt(words[0])
         attempt.progress.record(result)
         if len(answers) == len(task.parts):

@@ -128,7 +128,7 @@ def _course_command(session: TaskSession, words: list[str]) -> str:
 def _check(session: TaskSession, *, shows_details: bool = False) -> str:
     task = session.task
     answers = all_answers(task, session.actions, file_answers(task, session.instance, session))
-    result = finish(check_session(session, answers, EarlierChecks(), diagnoses=not task.policy.is_timed))
+    result = finish(check_session(session, answers, EarlierChecks(), diagnoses=task.policy.is_diagnosed))
     if task.policy.is_timed:
         return summary_of(session.instance, result)
     return describe_check(session, result, shows_details=shows_details, offers_fix=False)

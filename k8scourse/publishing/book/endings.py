@@ -12,8 +12,8 @@ _CHANGE_TAGS = {"added": "ins", "removed": "del"}
 
 
 def has_public_solution(task: Task) -> bool:
-    """Return whether the book may show a task's solution. An exercise is graded, even if a lesson opens it."""
-    return task.solution is not None and not task.policy.has_notebook and not task.policy.is_drawn
+    """Return whether the book may show a task's solution."""
+    return task.solution is not None and task.policy.has_public_solution
 
 
 def ending(task: Task, seed: str) -> Html | None:
