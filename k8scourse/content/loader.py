@@ -3,6 +3,8 @@
 All errors are reported at once, in the format of scenario files: `FILE:LINE: ID: PATH: problem; expectation`.
 """
 
+__lazy_modules__ = ["k8scourse.content.checks_file"]  # Few tasks need its parsers.
+
 import os
 import re
 from collections.abc import Iterable, Iterator, Sequence

@@ -51,7 +51,6 @@ class CheckScheduler:
         prepare: Returns the steps that precede those of a check.
 
     Attributes:
-        is_live: Whether the goals are also checked without a request.
         wants_feedback: Whether the learner has asked for a check since they began or started over.
         problems: What the latest result says apart from the goals.
     """
@@ -59,13 +58,17 @@ class CheckScheduler:
     def __init__(self, attempt: Attempt, prepare: Callable[[], Iterator[None]]) -> None:
         self._attempt = attempt
         self._prepare = prepare
-        self.is_live = _has_live_goals(attempt)
         self.wants_feedback = False
         self.problems: list[Problem] = []
         self._run: CheckRun | None = None
         self._checked_work: object = None
         self._judged_activity: object = None
         self._next_idle_check = 0.0
+
+    @property
+    def is_live(self) -> bool:
+        """Whether the goals are also checked without a request. Trusting their code can change this."""
+        return _has_live_goals(self._attempt)
 
     @property
     def running(self) -> CheckRun | None:

@@ -17,15 +17,19 @@ _TRUSTED = "You have trusted this code, so Check runs it."
 
 def trust_prompt(handout: Handout, on_trust: Callable[[], None]) -> VBox:
     """Return the widget of `%trust`. Only its button grants trust, because Run All must not."""
-    status = HTML(element("p", _TRUSTED if handout.is_trusted else _QUESTION, role="status"))
+    status = HTML(_paragraph(_TRUSTED if handout.is_trusted else _QUESTION))
     button = Button(description="Trust this code", disabled=handout.is_trusted)
 
     def accept(_button: Button) -> None:
         on_trust()
         button.disabled = True
-        status.value = element("p", _TRUSTED, role="status")
+        status.value = _paragraph(_TRUSTED)
 
     button.on_click(accept)
     sources = [re.sub(r"\n{3,}", "\n\n", str(goal["code"])).strip() for goal in handout.checks]
     listings = [HTML(element("pre", source, style="line-height:1.4;white-space:pre-wrap")) for source in sources]
     return VBox([*listings, status, button])
+
+
+def _paragraph(text: str) -> str:
+    return element("p", text, role="status", style="line-height:1.5")

@@ -4,6 +4,7 @@ import os
 import re
 from datetime import UTC, datetime
 from pathlib import Path
+from uuid import uuid4
 from zipfile import ZipFile
 
 import pytest
@@ -225,3 +226,44 @@ def test_a_learner_can_leave_an_explanation_out_of_the_file(page: Page, course: 
         choice.set_checked(is_included)
         with ZipFile(downloaded(dialog.get_by_role("button", name="Download the file"))) as archive:
             assert (question.answer_file in archive.namelist()) == is_included
+
+
+@pytest.mark.long
+@pytest.mark.parametrize("server", ["course_lab", pytest.param("site", marks=pytest.mark.xdist_group("site"))])
+def test_a_cell_solves_an_exercise_whose_checks_are_trusted(
+    page: Page, course: Course, server: str, request: pytest.FixtureRequest
+) -> None:
+    course.assignment = {"exercises": ["pods/heartbeat"]}
+    source = Path("exercises/pods/heartbeat/exercise.yaml")
+    source.write_text(re.sub(r"seconds: .*", "seconds: [5]\nclock: paused", source.read_text(), count=1))
+    checks = source.with_name("checks.py")  # An earlier run's trust must not apply.
+    checks.write_text(checks.read_text().replace("cannot be read", f"cannot be read ({uuid4()})"))
+    course.hand_out()
+    if server == "site":
+        page.goto(f"{request.getfixturevalue(server).first_visit('class')}lab/index.html?path=notebooks/00-start.ipynb")
+        expect(page.get_by_role("heading", name=START)).to_be_visible()
+    else:
+        Learner(page, request.getfixturevalue(server), START)
+    dialog = upload(page, "Open assignment", FILE)
+    dialog.get_by_label("Your full name").fill("Ada Lovelace")
+    dialog.get_by_label("Your ID").fill("ada")
+    page.keyboard.press("Enter")
+    page.get_by_role("button", name="Write a heartbeat").click()
+    expect(page.locator(".k8s-dock:visible .xterm-screen")).to_contain_text("$")
+    page.get_by_text("%trust pods/heartbeat").first.click()
+    page.keyboard.press("Control+Enter")
+    button = page.get_by_role("button", name="Trust this code")
+    button.scroll_into_view_if_needed()
+    inspect(page.locator(".jp-OutputArea:visible"), "trust")
+    button.click()
+    expect(page.get_by_text("You have trusted this code")).to_be_visible()
+    page.get_by_text("%trust pods/heartbeat").first.click()
+    page.keyboard.press("Control+a")
+    page.keyboard.insert_text(
+        "%%shell\nkubectl run heartbeat --image=busybox -- sh -c 'while :; do date >> /tmp/beats; sleep 5; done'"
+    )
+    page.keyboard.press("Control+Enter")
+    expect(page.locator(".k8s-dock:visible .xterm-screen")).to_contain_text("pod/heartbeat created")
+    expect(page.get_by_text("Solved").first).to_be_visible()
+    inspect(page.locator(".jp-OutputArea:visible"), "solved")
+    page.goto("about:blank")
