@@ -33,8 +33,9 @@ def review_feedback(task: Task, variant: Variant, wrong_answers: Iterable[WrongA
             diagnosis = next((goal.diagnosis for goal in result.goals if goal.diagnosis), None)
             if diagnosis is None:
                 continue
-            if not (diagnosis.is_explained or result.problem or result.has_violation):
-                unexplained += f'\n    "{wrong.misconception}": {diagnosis.summary}'
+            is_explained = diagnosis.reasons or diagnosis.cause or diagnosis.place or diagnosis.remedy
+            if not (is_explained or task.policy.plays_drills or result.problem or result.has_violation):
+                unexplained += f'\n    "{wrong.misconception}": {diagnosis.observed}'
             steps = diagnosis.with_fix().remedy
             if steps and (harm := _harm_of(steps, walk, result, wrong)):
                 errors.append(f'the advice for the wrong answer "{wrong.misconception}" {harm}\n{diagnosis.with_fix()}')

@@ -3,12 +3,14 @@
 from collections.abc import Callable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, replace
+from functools import partial
 from http import HTTPStatus
 from typing import TYPE_CHECKING, Any, NamedTuple, Self
 
 from k8scourse.analysis.explain.checks import CHECKED_RESOURCES
 from k8scourse.analysis.explain.health import describe_object, describe_pod
 from k8scourse.api import Cluster
+from k8scourse.checking.last_requests import failure_since, last_requests
 from k8scourse.checking.objects import as_manifest
 from k8scourse.checking.phases import PollingPhase, apply_phase
 from k8scourse.cluster.visitors import Visit
@@ -17,11 +19,13 @@ from k8scourse.kube.apiserver.storage import object_key
 from k8scourse.kube.images.builder.run_step import OPAQUE
 from k8scourse.kube.machinery.fieldpath import get_path, remove_path, set_path
 from k8scourse.kube.machinery.objects import Object, key_of
+from k8scourse.kube.machinery.reasons import subject_of
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.kube.networking.request_trace import RequestTrace
 from k8scourse.scenario.cluster_backend import ClusterBackend
 from k8scourse.scenario.keywords import NotSimulatedError, UndefinedNameError
 from k8scourse.scenario.response import ActionResponse
+from k8scourse.simulation.journal import Subject
 from k8scourse.views.live.damage import ORDER_REQUEST
 from k8scourse.views.live.scene import Flow
 
@@ -72,6 +76,8 @@ class AnswerBackend(ClusterBackend):
         """What the action `show` has kept, or None unless a test is being recorded."""
         self.counts_visitors = True
         """Whether the action `start_visitors` counts requests. A fork does not inherit this."""
+        self.asked_for: list[Subject] = []
+        """The objects that the latest command has read by name."""
 
     @classmethod
     def with_max_steps(cls, config: Mapping[str, Any], max_steps: int) -> Self:
@@ -128,6 +134,9 @@ class AnswerBackend(ClusterBackend):
 
     def shell(self, script: str) -> ActionResponse:
         """Run a goal's script in a new shell, which has none of the learner's aliases, functions and variables."""
+        return self._witnessed(script, partial(self._run_script, script))
+
+    def _run_script(self, script: str) -> ActionResponse:
         output = self.cluster.terminal(guard=_HelperGuard(self), separate=True).run(script)
         if output.missing:
             raise NotSimulatedError(output.missing)
@@ -139,6 +148,20 @@ class AnswerBackend(ClusterBackend):
     def guard(self) -> Guard:
         """Lets a goal's commands create an object whose name the learner has used."""
         return _HelperGuard(self)
+
+    def kubectl(
+        self, command: str, *, stdin: str | None = None, user: str | None = None, groups: Sequence[str] = ()
+    ) -> ActionResponse:
+        run = partial(super().kubectl, command, stdin=stdin, user=user, groups=groups)
+        return self._witnessed(f"kubectl {command}", run)
+
+    def _witnessed(self, command: str, run: Callable[[], ActionResponse]) -> ActionResponse:
+        """Run a command, and note the objects that it asks for, and why its last request fails if it does."""
+        earlier = last_requests(self.cluster)
+        self.asked_for = []
+        response = run()
+        reason = failure_since(self.cluster, earlier)
+        return replace(response, command=command, behind=tuple(self.asked_for), reason=reason)
 
     def delete_now(self, obj: Object) -> None:
         """Delete an object without a grace period, if it exists."""
@@ -190,6 +213,8 @@ class _HelperGuard:
 
     def request(self, request: Request, send: Callable[[Request], Response]) -> Response:
         response = send(request)
+        if request.method == "GET" and response.ok and get_path(response.body, "metadata.uid"):
+            self.backend.asked_for.append(subject_of(response.body))
         if request.method != "POST" or response.code != HTTPStatus.CONFLICT:
             return response
         name = get_path(response.body, "details.name") or ""

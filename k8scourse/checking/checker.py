@@ -17,10 +17,10 @@ from typing import Any
 from k8scourse.api import Cluster
 from k8scourse.checking.answer_log import ParsedAnswer, parse_answer
 from k8scourse.checking.answers import AnswerParseError
+from k8scourse.checking.diagnosis.case import AnswerState, Case
+from k8scourse.checking.diagnosis.evidence import observation
 from k8scourse.checking.diagnosis.explainer import Explainer
-from k8scourse.checking.diagnosis.observation import observation
 from k8scourse.checking.diagnosis.search import diagnose
-from k8scourse.checking.diagnosis.snapshot import Case, Snapshot
 from k8scourse.checking.evaluation_cache import cached_evaluation
 from k8scourse.checking.exam_goals.runner import ExamRunner
 from k8scourse.checking.goal_forks import UncheckableError
@@ -98,6 +98,7 @@ def check_answer(
     diagnoses: bool = False,
     compares: bool = False,
     explains: bool = False,
+    reveals: bool = False,
     cache: ResultCache | None = None,
 ) -> TaskResult:
     """Grade an answer. One that is invalid or hostile gets a result that says so.
@@ -111,8 +112,9 @@ def check_answer(
         phases: The timings of the autoscalers with which the answer must work.
         stops_at_failure: Skip the goals after a failed one. Then only `complete` is meaningful.
         diagnoses: Search for the mistake behind the first failed goal. This never changes the score.
-        compares: Give each failed goal its symptom, with which other answers can be compared.
-        explains: Do that, and make the same search for each failed goal. Their diagnoses have no steps to follow.
+        compares: Give each failed goal its evidence, and the key by which it is compared with other answers.
+        explains: Do that, and add what one search for a fix finds, without the steps.
+        reveals: Withhold nothing from that: neither what the learner was to find, nor the steps.
         cache: Shares evaluations between processes and runs.
 
     Returns:
@@ -129,7 +131,8 @@ def check_answer(
     if sum(note.kind == "missing" for note in parsed.notes) == len(task.parts):
         return located_result(task, variant, answers, ParsedAnswer(), _unchecked(instance, None, "unanswered"))
     submitted = Submitted.of(task, variant, parsed)
-    effort = Effort(max_steps, tuple(phases), stops_at_failure, diagnoses, compares=compares, explains=explains)
+    effort = Effort(max_steps, tuple(phases), stops_at_failure, diagnoses)
+    effort = effort._replace(compares=compares, explains=explains, reveals=reveals)
     inputs = submitted.variant_digest, submitted.entries, effort
     evaluation = cached_evaluation(cache, task, inputs, lambda: _replay_and_evaluate(submitted, effort))
     return located_result(task, variant, answers, parsed, evaluation)
@@ -169,7 +172,7 @@ def log_of(task: Task, variant: Variant, answers: Mapping[str, str]) -> list[Act
 @lru_cache(maxsize=1024)
 @gc_paused()
 def _replay_and_evaluate(submitted: Submitted, effort: Effort) -> Evaluation:
-    replay, evaluation, checked = _played(submitted, effort._replace(compares=False, explains=False))
+    replay, evaluation, checked = _played(submitted, effort._replace(compares=False, explains=False, reveals=False))
     if checked and (effort.compares or effort.explains):
         evaluation = _explained(replay.session, checked, effort)
     notes = [replace(note, step=replay.entry_at.get(note.step)) for note in evaluation.notes]
@@ -198,7 +201,7 @@ def _evaluate(session: TaskSession, effort: Effort, earlier: EarlierChecks) -> S
     known = earlier.works
     for outdated in known.keys() - works:
         del known[outdated]
-    snapshot = Snapshot(session) if effort.diagnoses else None
+    answer = AnswerState(session) if effort.diagnoses else None
     checked: list[CheckedWork] = []
     for work in works:
         if work not in known:
@@ -215,9 +218,9 @@ def _evaluate(session: TaskSession, effort: Effort, earlier: EarlierChecks) -> S
         if known[work].evaluation.is_solved_without(session.instance.follow_ups):
             break
     best = best_work(checked)
-    if snapshot is None:
+    if answer is None:
         return best.evaluation
-    return (yield from _diagnosed(snapshot, best, checked[0].diagnoses))
+    return (yield from _diagnosed(answer, best, checked[0].diagnoses))
 
 
 def best_work(checked: Iterable[CheckedWork]) -> CheckedWork:
@@ -229,35 +232,35 @@ def best_work(checked: Iterable[CheckedWork]) -> CheckedWork:
 
 
 def explainer_of(session: TaskSession) -> Explainer:
-    """Check the goals of a session, and return what explains those that fail."""
+    """Check the goals of a session, and return what explains those that fail to a teacher."""
     earlier = EarlierChecks()
     finish(_evaluate(session, Effort(), earlier))
-    return _explainer(session, best_work(earlier.works.values()))
+    return _explainer(session, best_work(earlier.works.values()), is_open=True)
 
 
-def _explainer(session: TaskSession, checked: CheckedWork) -> Explainer:
+def _explainer(session: TaskSession, checked: CheckedWork, *, is_open: bool) -> Explainer:
     has_failed = any(result.verdict == "failed" and not result.is_choice for result in checked.evaluation.goals)
-    cases = list(_all_cases(Snapshot(session), checked)) if has_failed else []
-    return Explainer(session, checked.runner, checked.evaluation, cases)
+    cases = _all_cases(AnswerState(session), checked) if has_failed else ()
+    return Explainer(session, checked.runner, checked.evaluation, [replace(case, is_open=is_open) for case in cases])
 
 
 def _explained(session: TaskSession, checked: CheckedWork, effort: Effort) -> Evaluation:
     try:
-        explainer = _explainer(session, checked)
+        explainer = _explainer(session, checked, is_open=effort.reveals)
         return explainer.explained() if effort.explains else explainer.compared
     except Exception as error:  # noqa: BLE001 (An answer can contain anything, and its score must not depend on this.)
         warnings.warn(f"{session.task.id}: the explanation failed: {error!r}", RuntimeWarning, stacklevel=1)
         return checked.evaluation
 
 
-def _diagnosed(snapshot: Snapshot, checked: CheckedWork, known: _Diagnoses) -> Steps[Evaluation]:
+def _diagnosed(answer: AnswerState, checked: CheckedWork, known: _Diagnoses) -> Steps[Evaluation]:
     """Add the diagnoses to an evaluation. *known* spares the search while only time passes."""
-    work = len(snapshot.commands), snapshot.is_editing, tuple(snapshot.files.items())
+    work = len(answer.commands), answer.is_editing, tuple(answer.files.items())
     if work not in known:
         known.clear()
     diagnoses = known.setdefault(work, {})
     by_goal = {}
-    for case in _cases(snapshot, checked):
+    for case in _cases(answer, checked):
         if case.goal.id not in diagnoses:
             diagnoses[case.goal.id] = yield from diagnose(case)
         by_goal[case.goal.id] = diagnoses[case.goal.id]
@@ -267,21 +270,21 @@ def _diagnosed(snapshot: Snapshot, checked: CheckedWork, known: _Diagnoses) -> S
 
 def observations(session: TaskSession, checked: CheckedWork) -> dict[str, str]:
     """Return what was observed for each goal that would get a diagnosis, by its ID. This takes no trials."""
-    return {case.goal.id: observation(case) for case in _cases(Snapshot(session), checked)}
+    return {case.goal.id: observation(case) for case in _cases(AnswerState(session), checked)}
 
 
-def _cases(snapshot: Snapshot, checked: CheckedWork) -> Iterator[Case]:
+def _cases(answer: AnswerState, checked: CheckedWork) -> Iterator[Case]:
     """Return the first failed goal, or each one if they are independent."""
-    policy = snapshot.task.policy
-    return islice(_all_cases(snapshot, checked), None if policy.has_independent_goals or policy.plays_drills else 1)
+    policy = answer.task.policy
+    return islice(_all_cases(answer, checked), None if policy.has_independent_goals or policy.plays_drills else 1)
 
 
-def _all_cases(snapshot: Snapshot, checked: CheckedWork) -> Iterator[Case]:
+def _all_cases(answer: AnswerState, checked: CheckedWork) -> Iterator[Case]:
     results = list(zip(checked.runner.instance.goals, checked.evaluation.goals, strict=True))
     met = [goal for goal, result in results if result.verdict == "passed"]
     for goal, result in results:
         if result.verdict == "failed" and not goal.question:
-            yield Case(snapshot, checked.runner, goal, result, met)
+            yield Case(answer, checked.runner, goal, result, met)
 
 
 def _best_goals(

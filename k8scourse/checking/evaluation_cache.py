@@ -11,10 +11,7 @@ from k8scourse.checking.result import (
     Diagnosis,
     Evaluation,
     GoalResult,
-    Grouping,
-    RemedyStep,
     ResultCache,
-    Symptom,
 )
 from k8scourse.tasks.model import Task
 
@@ -48,19 +45,7 @@ def _decode(data: Any) -> Evaluation:
 def _decode_goal(data: Any) -> GoalResult:
     fields = _with_tuples(data)
     diagnosis = fields.pop("diagnosis")
-    if fields["symptom"]:
-        fields["symptom"] = Symptom(**_with_tuples(fields["symptom"]))
-    return GoalResult(**fields, diagnosis=_decode_diagnosis(diagnosis) if diagnosis else None)
-
-
-def _decode_diagnosis(data: Any) -> Diagnosis:
-    fields = _with_tuples(data)
-    remedy = tuple(RemedyStep(**step) for step in fields.pop("remedy"))
-    fix = tuple(RemedyStep(**step) for step in fields.pop("fix"))
-    if fields["grouping"]:
-        kind, key, *others = fields["grouping"]
-        fields["grouping"] = Grouping(kind, tuple(key), *others)
-    return Diagnosis(**fields, remedy=remedy, fix=fix)
+    return GoalResult(**fields, diagnosis=diagnosis and Diagnosis.from_dict(diagnosis))
 
 
 def _with_tuples(data: Any) -> dict[str, Any]:

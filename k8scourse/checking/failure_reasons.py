@@ -4,7 +4,7 @@ from collections.abc import Mapping, Sequence
 from dataclasses import replace
 
 from k8scourse.checking.answer_cluster import AnswerBackend
-from k8scourse.checking.keywords.access_bounds import Counterexample
+from k8scourse.checking.counterexamples import Counterexample
 from k8scourse.checking.objects import object_id
 from k8scourse.checking.result import GoalResult
 from k8scourse.kube.apiserver.users import UserInfo

@@ -105,15 +105,13 @@ def _rows(goal: GoalResult) -> Iterator[tuple[str, str]]:
     yield goal.labels[1], goal.found
     if goal.why:
         yield "reason", goal.why
-    if goal.misconception:
-        yield "false belief", goal.misconception
 
 
 def details(goal: GoalResult) -> list[str]:
     """Return the location, expected and actual values, and known cause of a goal's first failure."""
     lines = [f"First thing to fix: {_goal(goal)}"]
     if goal.diagnosis is not None:
-        return [*lines, indent(str(goal.diagnosis), "  ")]
+        return [*lines, indent("\n".join(map(str, goal.diagnosis.parts(has_details=True))), "  ")]
     rows = list(_rows(goal))
     width = max(len(label) for label, _ in rows) + 1
     for label, text in rows:
@@ -147,23 +145,17 @@ def _html_goal(goal: GoalResult, *, has_details: bool) -> Html:
         " (",
         element("strong", _STATUS_LABELS[goal.verdict]),
         f", {goal.earned} of {goal.points})",
-        _html_diagnosis(goal.diagnosis) if goal.diagnosis else None,
+        diagnosis_html(goal.diagnosis) if goal.diagnosis else None,
         element("div", prose(_goal_message(goal))) if is_failed and goal.text else None,
         [_html_row(*row) for row in _rows(goal)] if is_failed and has_details else None,
         style=f"border-left: 4px solid {color}; padding: 2px 8px; margin: 4px 0",
     )
 
 
-def _html_diagnosis(diagnosis: Diagnosis) -> list[Html]:
-    parts = [element("div", prose(text)) for text in (diagnosis.summary, diagnosis.lesson) if text]
-    if diagnosis.place:
-        parts.append(element("div", prose(f"{diagnosis.place}: `{diagnosis.quoted}`")))
-    for step in diagnosis.remedy:
-        parts.append(element("pre", str(step)) if step.listing else element("div", prose(str(step))))
-    if diagnosis.details:
-        details = [element("div", prose(text)) for text in diagnosis.details]
-        parts.append(element("details", element("summary", "What was tested"), details))
-    return parts
+def diagnosis_html(diagnosis: Diagnosis) -> list[Html]:
+    """Render a diagnosis with its details."""
+    parts = diagnosis.parts(has_details=True)
+    return [element("p", prose(part)) if isinstance(part, str) else element("pre", str(part)) for part in parts]
 
 
 def _html_problem(problem: AnswerProblem, words: str) -> Html:

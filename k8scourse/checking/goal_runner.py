@@ -6,10 +6,10 @@ from functools import cached_property
 
 from k8scourse.api import Cluster
 from k8scourse.checking.answer_cluster import AnswerBackend
+from k8scourse.checking.counterexamples import Counterexample
 from k8scourse.checking.effects.facts import is_same_fact
 from k8scourse.checking.failure_reasons import failed_goal, wrong_choice
 from k8scourse.checking.goal_forks import GoalForks, UncheckableError
-from k8scourse.checking.keywords.access_bounds import Counterexample
 from k8scourse.checking.keywords.effect_steps import differing_effect
 from k8scourse.checking.passed_tests import PassedTests
 from k8scourse.checking.phases import first_load

@@ -3,14 +3,24 @@
 import re
 from collections.abc import Mapping, Sequence
 from dataclasses import replace
+from itertools import takewhile
 from typing import Any
 
 from k8scourse import __version__
 from k8scourse.analysis.manifests.schema_errors import field_error
+from k8scourse.analysis.manifests.yaml_text import with_documents
 from k8scourse.api import Cluster
 from k8scourse.checking.answer_log import ParsedAnswer, TypedCommand, TypedManifest
-from k8scourse.checking.objects import is_object, object_id
-from k8scourse.checking.result import AnswerProblem, Diagnosis, Evaluation, GoalResult, ProblemKind, TaskResult
+from k8scourse.checking.objects import documents_of, is_object, object_id
+from k8scourse.checking.result import (
+    AnswerProblem,
+    Diagnosis,
+    Evaluation,
+    GoalResult,
+    ProblemKind,
+    RemedyStep,
+    TaskResult,
+)
 from k8scourse.checking.rules.exemptions import allow_entry
 from k8scourse.checking.rules.footprint import Violation
 from k8scourse.checking.starting_state import starting_state
@@ -73,7 +83,9 @@ def located_result(
     for goal, result in zip(task.instance(variant).goals, evaluation.goals, strict=True):
         located = _located_goal(parsed, notes, goal, replace(result, text=goal.title or goal.text))
         if located.diagnosis is not None:
-            located = replace(located, diagnosis=_located_diagnosis(task, answers, parsed, located.diagnosis))
+            diagnosis = _located_diagnosis(task, answers, parsed, located.diagnosis)
+            steps = tuple(_in_typed_layout(task, answers, parsed, step) for step in diagnosis.remedy)
+            located = replace(located, diagnosis=replace(diagnosis, remedy=steps))
         goals.append(_quoting(answers, located))
     problem = evaluation.problem or _main_problem(parsed, evaluation, notes)
     return TaskResult(
@@ -148,9 +160,29 @@ def _located_diagnosis(task: Task, answers: Mapping[str, str], parsed: ParsedAns
     if not any(part.file_name == diagnosis.file and part.name in parsed.documents for part in task.parts):
         return diagnosis
     if (place := _field_line(parsed, diagnosis.source, diagnosis.field)) is None:
-        return replace(diagnosis, line=None, quoted="")
+        return replace(diagnosis, line=None, last_line=None, quoted="")
     part, line = place
+    if diagnosis.last_line:
+        return replace(diagnosis, line=line, last_line=_block_end(answers[part], line))
     return replace(diagnosis, line=line, quoted=_line_text(answers[part], line))
+
+
+def _in_typed_layout(task: Task, answers: Mapping[str, str], parsed: ParsedAnswer, step: RemedyStep) -> RemedyStep:
+    """Return an edit of a replayed manifest as an edit of the text that the learner has typed."""
+    for part in task.parts:
+        if step.kind == "edit" and part.file_name == step.file and part.name in parsed.documents:
+            typed = answers[part.name]
+            values = [document.value for document in documents_of(step.text)]
+            return replace(step, previous=typed, text=with_documents(typed, values))
+    return step
+
+
+def _block_end(text: str, first: int) -> int:
+    """Return the last line of the YAML block that begins at a line."""
+    lines = text.splitlines()
+    margin = len(lines[first - 1]) - len(lines[first - 1].lstrip())
+    inner = list(takewhile(lambda line: line.startswith(" " * (margin + 1)), lines[first:]))
+    return first + len(inner)
 
 
 def _command_line(parsed: ParsedAnswer, quoted: str) -> int | None:

@@ -1,12 +1,19 @@
 """The result of checking an answer: points per goal, the first failure, and its location in the answer."""
 
 import math
-from collections.abc import Iterable, Mapping, Sequence
-from dataclasses import dataclass, field, replace
+from collections.abc import Iterable, Iterator, Mapping, Sequence
+from dataclasses import asdict, dataclass, field, replace
 from itertools import zip_longest
 from typing import Any, Literal, NamedTuple, Protocol
 
-from k8scourse.checking.wording.listings import Listing, edit_listing, without_margin, without_trailing_context
+from k8scourse.checking.wording.listings import (
+    Line,
+    Listing,
+    command_listing,
+    edit_listing,
+    without_margin,
+    without_trailing_context,
+)
 from k8scourse.tasks.model import Goal
 from k8scourse.tasks.restrictions import DEFAULT_PENALTY
 
@@ -19,8 +26,8 @@ UNFORESEEN_GROUND = "The task neither allows nor forbids this:"
 _NOT_EVALUATED = {"pending": "Not checked.", "unanswered": "No answer."}
 """The messages of goals that were not checked, for which the task's failure message may be untrue."""
 
-_UNREPORTED = ("sentence", "cause", "source", "field", "is_choice", "chosen", "symptom")
-_REPORTED_OF_DIAGNOSIS = ("observed", "cause", "is_cause_enough", "rule", "background", "file", "line", "quoted")
+_UNREPORTED = ("sentence", "cause", "source", "field", "is_choice", "chosen")
+_UNREPORTED_OF_DIAGNOSIS = ("fix", "source", "field", "hint", "grouping")
 
 ProblemKind = Literal[
     "unreadable",
@@ -94,11 +101,12 @@ class RemedyStep:
     | `edit` | Change `file` from `previous` to `text` |
     | `run` | Run the command `text` |
     | `undo` | Select Undo `count` times, which takes back the command `text` and the commands and edits after it |
+    | `back` | The same in a report: start again from before the command `text` |
 
     `restores` names the deleted object that an Undo brings back.
     """
 
-    kind: Literal["edit", "run", "undo"]
+    kind: Literal["edit", "run", "undo", "back"]
     text: str
     file: str = ""
     previous: str = ""
@@ -117,7 +125,7 @@ class RemedyStep:
     @property
     def listing(self) -> Listing | None:
         """The diff of an edit, or the command to run."""
-        if self.kind == "undo":
+        if self.kind in ("undo", "back"):
             return None
         if self.kind == "run":
             return Listing("command", self.text, ())
@@ -132,6 +140,8 @@ class RemedyStep:
         if self.listing is not None:
             return str(self.listing)
         command = self.text.partition("\n")[0]
+        if self.kind == "back":
+            return f"Go back to before `{command}`."
         if self.restores:
             way = f"select **Undo** until `{command}` is taken back"
             return f"You have deleted the {self.restores}. To get it back, {way}."
@@ -144,22 +154,14 @@ class Grouping(NamedTuple):
     """Where a failed goal belongs among those of a class. It hides nothing, so it is only for the teacher.
 
     Attributes:
-        kind: A mistake in a `goal`, a `slip` or a `refusal` of the API server. Work without a mistake that is known to
-            be the learner's is `not begun`, or else `other`.
-        key: What the same mistake has in common in any variant, and however it was typed. Teachers' comments are
-            stored under its digest, so it never has one of our sentences.
-        text: What was observed and why.
-        rule: The general statement behind it, or "".
-        step: The step of the test that fails, if that has to stand in for an unknown fix.
-        follows: The ID of an earlier goal whose fix also meets this one, or "".
+        kind: A failed `goal`, a `slip`, a `refusal` of the API server, or work that is `not begun`.
+        key: What the same failure has in common in any variant. It is empty only if the work is not begun.
+        text: What was observed.
     """
 
-    kind: Literal["goal", "slip", "refusal", "not begun", "other"]
+    kind: Literal["goal", "slip", "refusal", "not begun"]
     key: Sequence[str] = ()
     text: str = ""
-    rule: str = ""
-    step: str | None = None
-    follows: str = ""
 
 
 @dataclass(frozen=True)
@@ -169,56 +171,70 @@ class Diagnosis:
     Apart from `grouping`, it has only what the task lets the learner know.
 
     Attributes:
-        cause: What a recorded reason or a tested fix has shown to be wrong, or "".
-        observed: What the goal's test has measured.
-        is_cause_enough: Whether the cause begins with its own symptom, so that the summary needs no observation.
-        is_explained: Whether it has a cause or a place, or has observed the wrong setting itself.
+        observed: What the test has found, or what has kept the learner's work from reaching the cluster.
+        steps: What the test did before that.
+        command: A command that shows it after those steps. It is empty for a script of the task.
+        output: What that command or script prints.
+        folds_listing: Whether these two are shown only on request, like the steps.
+        reasons: What the simulator has recorded about it, as paragraphs.
+        cause: What an author's tested `causes` or a tested fix have shown to be wrong.
+        rule: The general statement behind the reasons, which would also be true in another cluster.
+        background: The goal's `feedback`, which may have nothing to do with this answer.
         remedy: The steps that are shown at once: the edit for a slip, or an Undo that the learner cannot avoid.
+        is_correction: Whether the remedy is a whole fix instead, in a report that withholds nothing.
         fix: All steps that have repaired the mistake on a fork, if the learner has to ask for them.
-        rule: The general statement behind the cause, which would also be true in another cluster.
-        background: The goal's `feedback`, which may have nothing to do with this answer. A reason replaces it.
-        evidence: What the test did, and the whole chain of reasons. It is shown on request.
         file: The file that has the mistake.
         line: The 1-based line in that file.
-        quoted: The text of that line, or of the responsible command.
-        command: A command that would reveal the mistake on a real cluster.
+        last_line: The end of the rule that begins at that line, if the place is a whole rule.
+        quoted: The text of the line or the command that a fix changes.
         source: The object in the file, as Kind/namespace/name.
         field: The field of that object.
         hint: What a milestone leaves to the goal's last hint: the name of a missing field.
-        grouping: How it compares with the mistakes of others. Only a check that `explains` sets it.
+        grouping: How it compares with the failures of others. Only a check that `compares` or `explains` sets it.
     """
 
-    cause: str = ""
     observed: str = ""
-    is_cause_enough: bool = False
-    is_explained: bool = False
-    remedy: tuple[RemedyStep, ...] = ()
-    fix: tuple[RemedyStep, ...] = ()
+    steps: tuple[str, ...] = ()
+    command: str = ""
+    output: str = ""
+    folds_listing: bool = False
+    reasons: tuple[str, ...] = ()
+    cause: str = ""
     rule: str = ""
     background: str = ""
-    evidence: tuple[str, ...] = ()
+    remedy: tuple[RemedyStep, ...] = ()
+    is_correction: bool = False
+    fix: tuple[RemedyStep, ...] = ()
     file: str = ""
     line: int | None = None
+    last_line: int | None = None
     quoted: str = ""
-    command: str = ""
     source: str = ""
     field: str = ""
     hint: str = ""
     grouping: Grouping | None = None
 
-    @property
-    def summary(self) -> str:
-        """What was observed, and why."""
-        return self.cause if self.is_cause_enough else f"{self.observed} {self.cause}".strip()
-
-    @property
-    def lesson(self) -> str:
-        """The rule behind the cause, or else the background, with a label that keeps it from reading as the cause."""
-        return self.rule or as_background(self.background)
+    @classmethod
+    def from_dict(cls, stored: Mapping[str, Any]) -> Diagnosis:
+        """Return the diagnosis that `to_dict` or `dataclasses.asdict` has turned into JSON."""
+        fields = {name: tuple(value) if isinstance(value, list) else value for name, value in stored.items()}
+        for name in fields.keys() & {"remedy", "fix"}:
+            fields[name] = tuple(RemedyStep(**step) for step in fields[name])
+        if fields.get("grouping"):
+            kind, key, text = fields["grouping"]
+            fields["grouping"] = Grouping(kind, tuple(key), text)
+        return cls(**fields)
 
     def to_dict(self) -> dict[str, Any]:
         """Return the fields that a report may show."""
-        return {name: getattr(self, name) for name in _REPORTED_OF_DIAGNOSIS}
+        shown = {name: value for name, value in vars(self).items() if name not in _UNREPORTED_OF_DIAGNOSIS}
+        lists = {"steps": list(self.steps), "reasons": list(self.reasons), "remedy": list(map(asdict, self.remedy))}
+        return shown | lists
+
+    def at(self, place: Diagnosis) -> Diagnosis:
+        """Return this diagnosis with the place of another."""
+        names = ("file", "line", "last_line", "quoted", "source", "field")
+        return replace(self, **{name: getattr(place, name) for name in names})
 
     def with_fix(self) -> Diagnosis:
         """Return what a learner sees after asking for the fix."""
@@ -227,86 +243,73 @@ class Diagnosis:
             return shown
         edit = self.fix[0]
         quoted = "".join(edit.previous.splitlines()[edit.line - 1 : edit.line]).strip()
-        return replace(shown, file=edit.file, line=edit.line, quoted=quoted)
+        return replace(shown, file=edit.file, line=edit.line, last_line=None, quoted=quoted)
+
+    @property
+    def listing(self) -> Listing | None:
+        """The command with its output."""
+        if not (self.command or self.output):
+            return None
+        lines = [Line("plain", text) for text in self.output.expandtabs().splitlines() or ["(no output)"]]
+        if not self.command:
+            return Listing("edit", "The script of the test prints", lines)
+        return command_listing(self.command, self.output)._replace(lines=lines)
+
+    @property
+    def explanation(self) -> list[str]:
+        """The paragraphs that follow the observation. The background has a label, so that it is not read as a cause."""
+        causes = [*self.reasons, self.cause] if len(self.reasons) > 1 else [" ".join([*self.reasons, self.cause])]
+        return [text.strip() for text in (*causes, self.rule or as_background(self.background)) if text.strip()]
+
+    @property
+    def paragraphs(self) -> list[str]:
+        """The observation and its explanation."""
+        return [self.observed, *self.explanation]
 
     @property
     def place(self) -> str:
         """The file and line, or the words that introduce a quoted command, unless the remedy names it."""
         if self.line is not None:
-            return f"{self.file}, line {self.line}" if self.file else f"Line {self.line}"
+            is_range = (self.last_line or 0) > self.line
+            lines = f"lines {self.line} to {self.last_line}" if is_range else f"line {self.line}"
+            where = f"{self.file}, {lines}" if self.file else lines.capitalize()
+            return f"The rule that allows it is in {where}" if self.last_line else where
         is_undone = any(step.kind == "undo" and step.text.startswith(self.quoted.rstrip("…")) for step in self.remedy)
         return "You ran" if self.quoted and not is_undone else ""
 
     @property
     def starts_with_diff(self) -> bool:
         """Whether the remedy begins with a diff at the place, which makes the quoted line unnecessary."""
-        return bool(self.remedy and self.line and self.file and self.remedy[0].file == self.file)
+        is_at_place = self.remedy and self.line and self.file and self.remedy[0].file == self.file
+        return bool(is_at_place) and not self.is_correction
 
-    @property
-    def details(self) -> list[str]:
-        """The evidence, and the sentence with the command."""
-        return [*self.evidence, *([f"To see it, run `{self.command}`."] if self.command else [])]
-
-    def __str__(self) -> str:
-        lines = list(filter(None, [self.summary, self.lesson]))
+    def parts(self, *, has_details: bool = False) -> Iterator[str | Listing]:
+        """Yield the paragraphs and listings in their order. The steps, and a folded listing, are its details."""
+        yield self.observed
+        if has_details and self.steps:
+            yield f"Before that: {' '.join(self.steps)}"
+        if (listing := self.listing) and (has_details or not self.folds_listing):
+            yield listing
+        yield from self.explanation
         steps = list(self.remedy)
         if self.starts_with_diff and (diff := steps.pop(0).listing):
-            lines.append(str(diff._replace(title=self.place)))
+            yield diff._replace(title=self.place)
         elif self.place:
-            lines.append(f"{self.place}: `{self.quoted}`")
+            yield f"{self.place}: `{self.quoted}`" if self.quoted else f"{self.place}."
+        if self.is_correction:
+            yield "With this change, the goal is met:"
         for index, step in enumerate(steps):
             if step.kind == "run" and (index == 0 or steps[index - 1].kind != "run"):
-                lines.append("Run:" if step is self.remedy[0] else "Then run:")
-            lines.append(str(step))
-        return "\n".join(lines)
+                yield "Run:" if step is self.remedy[0] else "Then run:"
+            yield step.listing or str(step)
+
+    def __str__(self) -> str:
+        return "\n".join(map(str, self.parts()))
 
 
 def as_background(feedback: str) -> str:
     """Return a goal's `feedback` with its label, or "" if there is none."""
     return feedback and f"About this goal: {feedback}"
-
-
-@dataclass(frozen=True)
-class Symptom:
-    """How a goal fails, as data that is the same in every variant.
-
-    Attributes:
-        step: The place in the goal's test at which it fails.
-        reason: The code of the recorded reason, or "".
-        departures: The fields, flags or lines in which the answer differs from the solution.
-        own: Those of them that are the learner's doing, and were not so at the start.
-        written: The fields that the answer has set in the objects that lack something.
-        done: What its requests have set, removed, created or deleted, even if a later one took that back.
-        has_wrong_value: Whether the learner has written a value where the solution has another.
-        is_begun: Whether it is more than work that remains to be done.
-    """
-
-    step: str
-    reason: str
-    departures: tuple[str, ...]
-    own: tuple[str, ...]
-    written: tuple[str, ...]
-    done: tuple[str, ...]
-    has_wrong_value: bool
-    is_begun: bool
-
-    def repeats(self, known: Symptom, *, is_harmful: bool) -> bool:
-        """Return whether this answer has the mistake of a *known* one. It may have others too.
-
-        A known answer that does lasting harm is never just unfinished work.
-        """
-        is_alike = (self.step, self.reason) == (known.step, known.reason)
-        # Whoever has written what the known answer has written has begun, whatever else remains to be done.
-        is_begun = is_harmful or (known.is_begun and (self.is_begun or bool(known.written)))
-        return is_alike and is_begun and self._has_acted_like(known) and set(known.departures) <= set(self.departures)
-
-    def _has_acted_like(self, known: Symptom) -> bool:
-        if known.own:
-            return set(known.own) <= set(self.own)
-        if known.written:
-            return set(known.written) <= set(self.written)
-        # Idle work and other mistakes end in such a state too, so only the way there shows the belief.
-        return bool(known.done) and set(known.done) <= set(self.done) and not self.has_wrong_value
 
 
 @dataclass(frozen=True)
@@ -340,7 +343,7 @@ class GoalResult:
     text: str = ""
     """The requirement or the question."""
     diagnosis: Diagnosis | None = None
-    """A check that `diagnoses` sets it for the first failed goal, and one that `explains` for each."""
+    """A check that `diagnoses` sets it for the first failed goal, and one that `compares` or `explains` for each."""
     repaired: str = ""
     """Which faults of an exam's failed goal are repaired."""
     partial_points: int = 0
@@ -355,8 +358,6 @@ class GoalResult:
     """Whether `expected` is the option that the learner chose."""
     chosen: str = ""
     """The name of that option."""
-    symptom: Symptom | None = None
-    """Only a check that `compares` or `explains` sets it."""
 
     @property
     def is_question(self) -> bool:

@@ -5,14 +5,13 @@ import json
 from collections.abc import Sequence
 from dataclasses import replace
 
-from k8scourse.checking.diagnosis.symptoms import without_variant
 from k8scourse.checking.locations import violation_note
 from k8scourse.checking.net_change import net_change
 from k8scourse.checking.objects import object_id
 from k8scourse.checking.result import AnswerProblem, Evaluation
 from k8scourse.checking.rules.footprint import Violation
 from k8scourse.checking.rules.writes import ObjectWrites
-from k8scourse.tasks.variants import Variant
+from k8scourse.tasks.variants import Variant, without_variant
 
 
 def violation_notes(

@@ -35,6 +35,8 @@ class Effort(NamedTuple):
     records_requests: bool = True
     """Whether a recorded test counts the requests of visitors whom it has not started itself."""
     compares: bool = False
-    """Whether each failed goal gets its symptom, which needs no search."""
+    """Whether each failed goal gets its evidence, which needs no search."""
     explains: bool = False
-    """Whether each failed goal gets its symptom, and the diagnosis for graded work."""
+    """Whether each failed goal gets its evidence, and what one search for a fix adds."""
+    reveals: bool = False
+    """Whether that may show what the learner was to find, and the fix."""

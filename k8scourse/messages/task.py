@@ -12,15 +12,17 @@ CardListing = tuple[Literal["command", "table", "edit"], str, Sequence[ListingLi
 class CardDiagnosis(TypedDict):
     """Why a goal has failed."""
 
-    cause: str
-    rule: str
+    observed: str
+    listing: CardListing | None
+    folds_listing: bool
+    explanation: Sequence[str]
     place: str
     file: str
     line: int | None
     quoted: str
     remedy: Sequence[CardListing | str]
     has_fix: bool
-    details: Sequence[str]
+    steps: Sequence[str]
 
 
 class CardOption(TypedDict):

@@ -126,7 +126,9 @@ def output(context: ScenarioContext, argument: Argument) -> UnmetExpectation | N
     answer = context.response({})
     if answer.exit_code is None:
         raise UndefinedNameError("the last response is not from a kubectl command")
-    return None if _output_matches(answer, argument) else UnmetExpectation(_output_of(answer))
+    if _output_matches(answer, argument):
+        return None
+    return UnmetExpectation(_output_of(answer), reason=answer.reason, command=answer.command, behind=answer.behind)
 
 
 def _output_matches(answer: ActionResponse, argument: Argument) -> bool:

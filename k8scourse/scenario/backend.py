@@ -5,6 +5,7 @@ from typing import TYPE_CHECKING, Any, NamedTuple, Protocol
 
 from k8scourse.errors import K8sCourseError
 from k8scourse.scenario.response import ActionResponse
+from k8scourse.simulation.journal import Reason
 
 if TYPE_CHECKING:
     from k8scourse.kube.etcd.raft.invariants import CheckedGroup
@@ -32,6 +33,8 @@ class ConnectionResult(NamedTuple):
     why: str
     policy: Mapping[str, Any] | None = None
     """The NetworkPolicy that decides, if a single one does."""
+    reason: Reason | None = None
+    """Why the policies deny it."""
 
     def __str__(self) -> str:
         return self.why

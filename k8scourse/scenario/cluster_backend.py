@@ -35,6 +35,7 @@ from k8scourse.kube.networking import dns
 from k8scourse.kube.networking.connectivity import check_connectivity, describe_connectivity
 from k8scourse.kube.networking.ingress_routing import find_backend
 from k8scourse.kube.networking.objects import INGRESSES
+from k8scourse.kube.networking.policy_denial import drop_reason
 from k8scourse.kube.networking.url import parse_url
 from k8scourse.scenario.backend import ConnectionResult, DnsResult, KindNotServedError
 from k8scourse.scenario.keywords import NotSimulatedError, UndefinedNameError
@@ -304,10 +305,15 @@ class ClusterBackend:
             self.cluster.view.informers, self.cluster.view.network, source, target, port, protocol
         )
         _raise_if_unknown(found.unknown)
+        reason = None
+        if denied := next((verdict for verdict in found.verdicts if verdict.denying_sides), None):
+            behavior = self.cluster.view.network.behaviour
+            reason = drop_reason(denied.denying_sides[0], denied.connection, behavior, target.rpartition("/")[2], port)
         return ConnectionResult(
             True if found.is_allowed else False if found.is_denied else None,
             describe_connectivity(found),
             found.deciding_policy,
+            reason,
         )
 
     def why(self, kind: str, namespace: str, name: str) -> str:

@@ -17,7 +17,7 @@ The modules that `vocabulary.py` imports declare the keywords that need only a c
 also know a task's starting state, and the conformance tests add keywords of their own.
 """
 
-from collections.abc import Callable, Mapping
+from collections.abc import Callable, Mapping, Sequence
 from dataclasses import dataclass, field
 from inspect import getdoc
 from typing import TYPE_CHECKING, Any, TypedDict, Unpack
@@ -29,7 +29,7 @@ from k8scourse.scenario.schemas import Schema
 if TYPE_CHECKING:
     from k8scourse.scenario.context import ScenarioContext
     from k8scourse.scenario.response import ActionResponse
-    from k8scourse.simulation.journal import Reason
+    from k8scourse.simulation.journal import Reason, Subject
 
 ROUTERS = ("Service", "Ingress", "HTTPRoute", "Gateway")
 AUTOSCALERS = ("HorizontalPodAutoscaler", "ScaledObject")
@@ -49,16 +49,23 @@ class UndefinedNameError(K8sCourseError, ValueError):
 
 @dataclass(frozen=True, slots=True)
 class UnmetExpectation:
-    """The actual value for an unmet expectation.
+    """The witness of an unmet expectation, which is all that feedback knows about the failure.
 
-    *found* is data, such as a finding or a `FailureReason`, and is displayed with ``str()``. *about* is the (kind,
-    namespace, name) of the object that fails. *reason* is why a traced request failed, and *command* shows the same.
+    Attributes:
+        found: Data, such as a finding or a `FailureReason`, which `str()` displays.
+        about: The kind, namespace and name of the object that fails.
+        reason: Why a request has failed.
+        command: A command that shows the same. The default is `kubectl get` for the object.
+        shows: A text in that command's output. If the output lacks it, feedback leaves the command out.
+        behind: Further objects on whose state the result depends, such as the workers behind a queue.
     """
 
     found: object
-    about: tuple[str, str, str] | None = None
+    about: Subject | None = None
     reason: Reason | None = None
     command: str = ""
+    shows: str = ""
+    behind: Sequence[Subject] = ()
 
     def __post_init__(self) -> None:
         if isinstance(self.found, str):

@@ -18,6 +18,7 @@ from k8scourse.scenario.schemas import (
     fields,
 )
 from k8scourse.scenario.wording import objects as wording
+from k8scourse.scenario.wording.commands import columns_command, get_command
 
 Argument = Mapping[str, Any]
 
@@ -40,7 +41,8 @@ def count(context: ScenarioContext, argument: Argument) -> UnmetExpectation | No
     found = [obj for obj in items if _matches_filters(context, obj, argument)]
     if len(found) == argument["equals"]:
         return None
-    return UnmetExpectation(ObjectCount(tuple(found), tuple(obj for obj in items if obj not in found)))
+    counted = ObjectCount(tuple(found), tuple(obj for obj in items if obj not in found))
+    return UnmetExpectation(counted, command=columns_command(argument, argument.get("where", ())))
 
 
 def _matches_filters(context: ScenarioContext, obj: Mapping[str, Any], argument: Argument) -> bool:
@@ -75,4 +77,5 @@ def names(context: ScenarioContext, argument: Argument) -> UnmetExpectation | No
         found = [_name(item) for item in items]
     else:
         found = sorted(map(_name, context.items(argument)))
-    return None if found == argument["equals"] else UnmetExpectation(Observed(found))
+    command = "" if "of" in argument else get_command(argument)
+    return None if found == argument["equals"] else UnmetExpectation(Observed(found), command=command)

@@ -21,6 +21,7 @@ from k8scourse.scenario.schemas import (
 )
 from k8scourse.scenario.values import show
 from k8scourse.scenario.wording import network as wording
+from k8scourse.scenario.wording.commands import policy_command
 
 Argument = Mapping[str, Any]
 _PROTOCOL = choice("TCP", "UDP", "SCTP")
@@ -42,7 +43,9 @@ def connect(context: ScenarioContext, argument: Argument) -> UnmetExpectation | 
     """
     protocol, allowed = argument.get("protocol", "TCP"), argument["allowed"]
     found = context.backend.connect(argument["from"], argument["to"], argument["port"], protocol)
-    return None if found.allowed == allowed else UnmetExpectation(found)
+    if found.allowed == allowed:
+        return None
+    return UnmetExpectation(found, reason=found.reason, command=policy_command(found.policy))
 
 
 @expectation(

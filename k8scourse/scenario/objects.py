@@ -27,6 +27,7 @@ from k8scourse.scenario.schemas import (
     list_of,
 )
 from k8scourse.scenario.wording import objects as wording
+from k8scourse.scenario.wording.commands import field_command, get_command
 
 Argument = Mapping[str, Any]
 _TARGET = fields("kind name", "apiVersion namespace")
@@ -126,7 +127,8 @@ def field(context: ScenarioContext, argument: Argument) -> UnmetExpectation | No
             return None
     except ValueError as error:
         raise UndefinedNameError(str(error)) from error
-    return UnmetExpectation(FieldValue(argument["path"], found), subject)
+    command = field_command(argument, argument["path"]) if subject else ""
+    return UnmetExpectation(FieldValue(argument["path"], found), subject, command=command)
 
 
 def condition_of(obj: Mapping[str, Any], kind: str) -> dict[str, Any] | None:
@@ -172,7 +174,8 @@ def condition(context: ScenarioContext, argument: Argument) -> UnmetExpectation 
     if found.get("status") == argument.get("status", "True") and reason_and_message_match(found, argument):
         return None
     shown = {key: found[key] for key in ("type", "status", "reason", "message") if key in found}
-    return UnmetExpectation(Observed(shown), subject_of(argument))
+    command = get_command(argument, f'jsonpath={{.status.conditions[?(@.type=="{argument["type"]}")].reason}}')
+    return UnmetExpectation(Observed(shown), subject_of(argument), command=command if "reason" in shown else "")
 
 
 @expectation(

@@ -1,10 +1,11 @@
 """The result of running a scenario."""
 
+from collections.abc import Sequence
 from dataclasses import dataclass
 from typing import Literal
 
 from k8scourse.scenario.model import Scenario
-from k8scourse.simulation.journal import Reason
+from k8scourse.simulation.journal import Reason, Subject
 
 ScenarioStatus = Literal["ok", "FAIL", "skip"]
 
@@ -21,8 +22,7 @@ class Failure:
     ``place`` is the path within the scenario (``do[2].check[0]``) and ``line`` is its line in the file. ``expected``
     and ``found`` are strings or objects from k8scourse.scenario.findings. ``time`` is the virtual time in nanoseconds
     since the epoch and ``elapsed`` is in nanoseconds since the start; both are None if no cluster was created. ``why``
-    lists the relevant component decisions, if known. ``reason``, ``about`` and ``command`` are those of the
-    `UnmetExpectation`.
+    lists the relevant component decisions, if known. The other fields are those of the `UnmetExpectation`.
     """
 
     kind: FailureKind
@@ -34,8 +34,10 @@ class Failure:
     elapsed: int | None = None
     why: str = ""
     reason: Reason | None = None
-    about: tuple[str, str, str] | None = None
+    about: Subject | None = None
     command: str = ""
+    shows: str = ""
+    behind: Sequence[Subject] = ()
 
 
 @dataclass(frozen=True, slots=True)

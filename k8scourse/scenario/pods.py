@@ -20,6 +20,7 @@ from k8scourse.scenario.schemas import (
     fields,
 )
 from k8scourse.scenario.wording import images, objects
+from k8scourse.scenario.wording.commands import get_command
 
 Argument = Mapping[str, Any]
 State = tuple[str, Mapping[str, Any]]
@@ -53,7 +54,7 @@ def scheduled(context: ScenarioContext, argument: Argument) -> UnmetExpectation 
         return UnmetExpectation(PodUnbound(condition_of(pod, "PodScheduled")), pod_subject_of(argument))
     if "node" not in argument or values.is_one_of(node, argument["node"]):
         return None
-    return UnmetExpectation(PodBound(node), pod_subject_of(argument))
+    return UnmetExpectation(PodBound(node), pod_subject_of(argument), command=get_command(argument, "wide"))
 
 
 @expectation(
@@ -70,7 +71,8 @@ def unschedulable(context: ScenarioContext, argument: Argument) -> UnmetExpectat
     if pod is None:
         return _pod_not_found(argument)
     if pod["spec"].get("nodeName"):
-        return UnmetExpectation(PodBound(pod["spec"]["nodeName"]), pod_subject_of(argument))
+        command = get_command(argument, "wide")
+        return UnmetExpectation(PodBound(pod["spec"]["nodeName"]), pod_subject_of(argument), command=command)
     found = condition_of(pod, "PodScheduled") or {}
     fits = (
         found.get("status") == "False"

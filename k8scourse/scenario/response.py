@@ -8,7 +8,7 @@ if TYPE_CHECKING:
     from k8scourse.kube.apiserver.request import Response
     from k8scourse.kube.kubectl import Output
     from k8scourse.kube.kubectl.output import CommandFailure
-    from k8scourse.simulation.journal import Reason
+    from k8scourse.simulation.journal import Reason, Subject
 
 
 @dataclass(frozen=True, slots=True)
@@ -30,7 +30,11 @@ class ActionResponse:
     events: Sequence[Mapping[str, Any]] = ()
     failures: Sequence[CommandFailure] = ()
     reason: Reason | None = None
-    """Why a traced request failed."""
+    """Why its last request failed."""
+    command: str = ""
+    """The command or the script that ran. Only the test of a goal sets it, and `behind`."""
+    behind: Sequence[Subject] = ()
+    """The objects that the command has asked for by name."""
 
     @classmethod
     def from_response(cls, response: Response) -> ActionResponse:

@@ -11,7 +11,10 @@ from dataclasses import dataclass, field
 from typing import Any, NamedTuple
 
 from k8scourse.errors import K8sCourseError
+from k8scourse.kube.machinery.fieldpath import all_fields, format_path
 
+_GENERATED = re.compile(r"(?:-[bcdfghjklmnpqrstvwxz2456789]{5,10}){1,2}(?![\w-])")
+"""The random suffix of a generated name, which has no vowels (apimachinery: pkg/util/rand)."""
 SELF_STUDY = "self-study"
 """The public seed used by the bundled notebooks."""
 
@@ -185,3 +188,16 @@ def _lookup(name: str, values: Mapping[str, Any]) -> Any:
 def without_variables(text: str) -> str:
     """Write each variable as documentation writes a placeholder, such as `<app>`."""
     return re.sub(r"\$\(([a-z][\w.]*)\)", r"<\1>", text)
+
+
+def without_variant(text: str, variant: Variant) -> str:
+    """Replace variant values in *text* with `$(name)` and mask the suffixes of generated names."""
+    names: dict[str, str] = {}
+    for path, value in all_fields(variant.values):
+        if isinstance(value, str | int) and str(value):
+            names.setdefault(str(value), f"$({format_path(path)})")
+    if names:
+        longest_first = sorted(names, key=lambda value: (-len(value), value))
+        words = re.compile(rf"(?<![\w.])(?:{'|'.join(map(re.escape, longest_first))})(?!\w)")
+        text = words.sub(lambda found: names[found[0]], text)
+    return _GENERATED.sub("-…", text)

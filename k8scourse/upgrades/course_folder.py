@@ -55,11 +55,18 @@ def upgraded_result(result: Mapping[str, Any]) -> dict[str, Any]:
 
 
 def _upgraded_goal(goal: Mapping[str, Any]) -> dict[str, Any]:
-    """A goal has had its `text` since 0.7.0. In 0.8.0, one sentence stood in the place of its diagnosis."""
+    """A goal has had its `text` since 0.7.0. In 0.8.0, one sentence stood in the place of its diagnosis.
+
+    In 0.9.0, a diagnosis could begin with its cause in place of the observation.
+    """
     present = {"text": "", "diagnosis": None, **goal}
     if sentence := present.pop("explanation", ""):
         place = {"line": goal["line"], "quoted": goal["quoted"]} if goal.get("line") else {}
         present["diagnosis"] = {"observed": sentence, **place}
+    if "is_cause_enough" in (present["diagnosis"] or ()):
+        diagnosis = present["diagnosis"] = dict(present["diagnosis"])
+        if diagnosis.pop("is_cause_enough"):
+            diagnosis.update(observed=diagnosis["cause"], cause="")
     return present
 
 

@@ -156,8 +156,10 @@ def _goal_message(goal: GoalView, revealed: Diagnosis | None) -> CardGoal:
         if revealed is not None and revealed.remedy == diagnosis.fix:
             diagnosis = diagnosis.with_fix()
         message["diagnosis"] = {
-            "cause": diagnosis.summary,
-            "rule": diagnosis.lesson,
+            "observed": diagnosis.observed,
+            "listing": diagnosis.listing,
+            "folds_listing": diagnosis.folds_listing,
+            "explanation": diagnosis.explanation,
             "place": diagnosis.place,
             "file": diagnosis.file,
             "line": diagnosis.line,
@@ -165,7 +167,7 @@ def _goal_message(goal: GoalView, revealed: Diagnosis | None) -> CardGoal:
             # The text of a whole file stays in the kernel.
             "remedy": [step.listing or str(step) for step in diagnosis.remedy],
             "has_fix": bool(diagnosis.fix),
-            "details": diagnosis.details,
+            "steps": diagnosis.steps,
         }
     return message
 

@@ -6,7 +6,7 @@ the learner acts --> frames play --> fast-forward --> a goal is ticked in its fr
 from collections import Counter
 
 from k8scourse.analysis.reasons.words import as_sentence
-from k8scourse.checking.diagnosis.observation import discreet_caption
+from k8scourse.checking.diagnosis.evidence import discreet_caption
 from k8scourse.checking.recording import record_test
 from k8scourse.cluster.base import BaseCluster
 from k8scourse.course.attempts.attempt import Attempt

@@ -80,13 +80,13 @@ goals:
   - when: [{terminating: {kind: PersistentVolumeClaim, name: $(claim.1)}}]
     text: You have deleted the claim `$(claim.1)`, which the Pod `file-drop` uses. It is `Terminating`, and will be gone as soon as that Pod is.
   - when: [{exists: {kind: PersistentVolumeClaim, name: data-search-2}}]
-    text: &left At least one claim is left that no Pod uses and no Deployment names. By default, a claim stays even when its workload shrinks.
+    text: The claim `data-search-2` is left, although no Pod uses it. By default, a claim stays even when its workload shrinks.
   - when: [{exists: {kind: PersistentVolumeClaim, name: $(index.first)}}]
-    text: *left
+    text: The claim `$(index.first)` is left, although no Pod uses it. By default, a claim stays even when its workload shrinks.
   - when: [{exists: {kind: PersistentVolumeClaim, name: $(claim.2)}}]
-    text: *left
+    text: The claim `$(claim.2)` is left, although no Pod uses it and no Deployment names it.
   - when: [{exists: {kind: PersistentVolumeClaim, name: $(claim.3)}}]
-    text: *left
+    text: The claim `$(claim.3)` is left, although no Pod uses it and no Deployment names it.
   expect:
   - gallery: 6
   - kept: {kind: PersistentVolumeClaim, selector: data=$(claim.0)}
@@ -106,7 +106,7 @@ goals:
   feedback: A volume's own reclaim policy decides whether its disk is destroyed. Read `kubectl get pv`.
   causes:
   - when: [{count: {kind: PersistentVolume, where: {status.phase: Bound}, equals: $(index.left)}}]
-    text: At least one volume is `Released`. Its claim is gone, but its reclaim policy is `Retain`, so the disk still exists and costs money.
+    text: A `Released` volume has lost its claim. Its reclaim policy is `Retain`, so the disk still exists and costs money.
   expect: [{count: {kind: PersistentVolume, equals: $(index.left)}}]
   hints: ["Change `persistentVolumeReclaimPolicy` in each `Released` volume, for example with `kubectl edit pv NAME`. The driver then destroys its disk."]
 - id: protected
@@ -115,7 +115,7 @@ goals:
   feedback: A volume copies its reclaim policy from its class once, when it is created. After that, only its own field counts.
   causes:
   - when: [{count: {kind: PersistentVolume, where: {status.phase: Bound}, equals: $(index.left)}}]
-    text: At least one volume that is needed still has the reclaim policy `Delete`, so its disk would be destroyed with its claim. Read `kubectl get pv`.
+    text: The disk of each volume with the reclaim policy `Delete` would be destroyed with its claim.
   expect:
   - count: {kind: PersistentVolume, where: {status.phase: Bound, spec.persistentVolumeReclaimPolicy: Delete}, equals: 0}
   hints: ["When only the needed volumes are left, give each of them the policy `Retain`."]

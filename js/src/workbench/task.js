@@ -216,11 +216,16 @@ export class TaskPane {
   }
 
   /** @param {CardDiagnosis} diagnosis */
-  #diagnosis({ cause, rule, place, file, line, quoted, remedy, has_fix, details }) {
+  #diagnosis(diagnosis) {
+    const { observed, folds_listing, explanation, place, file, line, quoted, remedy, has_fix, steps } = diagnosis;
     /** @param {string} text */
     const paragraph = (text) => element("p", {}, this.#inline(text));
-    const node = element("div", { className: "k8s-wb-feedback k8s-wb-diagnosis" }, paragraph(cause));
-    if (rule) node.append(paragraph(rule));
+    const node = element("div", { className: "k8s-wb-feedback k8s-wb-diagnosis" }, paragraph(observed));
+    /** @type {HTMLElement[]} */
+    const details = steps.map(paragraph);
+    if (diagnosis.listing && folds_listing) details.push(listing(diagnosis.listing));
+    else if (diagnosis.listing) node.append(listing(diagnosis.listing));
+    node.append(...explanation.map(paragraph));
     if (place) {
       const onclick = () => line && this.showLine(file, line);
       const label = line ? element("button", { className: "k8s-wb-link", "data-key": "line", onclick }, place) : place;
@@ -243,7 +248,7 @@ export class TaskPane {
       node.append(element("p", {}, control));
     }
     if (details.length) {
-      node.append(element("details", {}, element("summary", {}, "What was tested"), ...details.map(paragraph)));
+      node.append(element("details", {}, element("summary", {}, "What was tested"), ...details));
     }
     return node;
   }

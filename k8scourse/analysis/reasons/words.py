@@ -39,7 +39,6 @@ class Words(NamedTuple):
     cause: Any = ""
     plain_cause: str = ""
     rule: str = ""
-    rule_fields: Iterable[str] | None = None
     remedy: str = ""
     severity: Severity = Severity.NORMAL
     flags: Iterable[str] = ()

@@ -4,7 +4,6 @@
 # cause     Why: one sentence or a list. A diagnosis task and an exam leave it out.
 # plain_cause  What a picture for beginners says instead, if the cause has terms that they have not met.
 # rule      The general statement behind a cause that does not make one itself. Only Check shows it.
-# rule_fields  The fields that the rule is about, if mistakes elsewhere have the same reason. It is like a goal's `feedback_fields`.
 # remedy    What to do about it. Only `explain` shows it. Keep it out of the cause, because a task may rule it out.
 # severity  Of an open reason: error, warning, waiting, or normal, which is the default.
 # lesson    Where the concept is taught: the notebook's path without its numbers.
@@ -17,8 +16,6 @@
 #           instant: it gets a caption even if it ends at the moment at which it began.
 #           reveals: the symptom gives the cause away, so it is left out with it.
 #           inconclusive: correct work passes through this state too, so Check never gives it as a cause.
-#           fallback: another reason for the same wait says more, so Check gives this one only if there is none.
-#           prevents_start: it fails every goal alike, so Check does not show the goal's rule if the learner has caused it.
 #           deletes: the reason is why its subject was deleted.
 #
 # {subject} is the object, with {kind}, {name} and {namespace}, or for kubectl {scoped_name} and {reference}. Any other field is a fact.
@@ -111,7 +108,6 @@ request_has_no_name: {cause: "The rule has `resourceNames`, and this `{verb}` re
 no_rule_matches:
   cause: "No role that is bound here has a rule for this request on `{resource}`."
   rule: Each request needs a rule with its API group, its verb, and its resource in the plural.
-  rule_fields: [rules, roleRef]
 no_binding:
   cause: "No binding gives this subject a role for it, and what no rule allows is forbidden."
   rule: A role has an effect only on the subjects of a binding.
@@ -194,7 +190,6 @@ mount_failed:
   symptom: "{The_kubelet} could not mount a volume of {subject}."
   cause: "{error:message}"
   severity: error
-  flags: [prevents_start]
 volume_not_attached:
   symptom: "{The_kubelet} waits until a volume of {subject} is attached to **{node}**."
   severity: waiting
@@ -214,7 +209,6 @@ image_unknown: &not_pulled
     - &similar_images Did you mean {similar:alternatives}?
   severity: error
   shows: pull access denied
-  flags: [prevents_start]
 image_tag_unknown:
   <<: *not_pulled
   cause:
@@ -239,19 +233,17 @@ container_not_created:
   cause: "{error:message}"
   severity: error
   lesson: concepts/configmaps-and-secrets
-  rule: &reference A reference needs an object of exactly that kind and name, with that key, in the Pod's namespace.
-  rule_fields: [env, envFrom, data, stringData, metadata]
 settings_missing:
   symptom: The container `{container}` of {subject} lacks a setting that it needs to start.
   cause: "When the kubelet last looked, its environment was incomplete: {error:clause}."
   severity: error
   lesson: concepts/configmaps-and-secrets
-  rule: *reference
+  rule: A reference needs an object of exactly that kind and name, with that key, in the Pod's namespace.
 start_failed:
   symptom: The container `{container}` of {subject} cannot be started.
   cause: ["{error:message}", &hints "{hints:hints}"]
   severity: error
-  flags: [instant, prevents_start]
+  flags: [instant]
 image_removed:
   symptom: "{The_kubelet} removed the image `{image}` from {subject}."
   cause: Disk usage exceeded the threshold, and no container was using that image.
@@ -284,8 +276,6 @@ probe_failed: &probed
   symptom: "{The_kubelet} probed {subject}, without success."
   cause: ["The `{probe}` failed: {error:clause}.", *hints]
   severity: error
-  rule: A probe must ask for something that the container really provides.
-  rule_fields: [startupProbe, readinessProbe, livenessProbe]
 probe_too_early:
   <<: *probed
   cause: The `{probe}` failed, because the program had not opened its port yet.
@@ -681,7 +671,6 @@ awaits_provisioner:
   severity: error
   shows: "{driver}"
   rule: A class must name a driver that the cluster has, and `kubectl get csidrivers` lists them.
-  flags: [fallback]
 provisioning_failed:
   rule: A class must provide the kind of storage that its claims ask for, with parameters that its driver accepts.
   symptom: The **storage driver** could not create a volume for {subject}.
@@ -916,14 +905,11 @@ hpa_fails:
 KEDA: {lesson: event-driven-scaling/keda, command: *describe}
 scaler_rejected:
   symptom: "**KEDA** cannot use {subject}."
-  rule: KEDA connects to the source itself, so the address, the password and the network policies must work from its own namespace.
-  rule_fields: [address, addressFromEnv, host, port, passwordFromEnv, authenticationRef, secretTargetRef, ingress, podSelector]
   cause: "{error:message}"
   severity: error
 trigger_fails:
   symptom: "**KEDA** cannot read a trigger of {subject}."
   rule: KEDA connects to the source itself, so the address, the password and the network policies must work from its own namespace.
-  rule_fields: [address, addressFromEnv, host, port, passwordFromEnv, authenticationRef, secretTargetRef, ingress, podSelector]
   cause: "{error:message}"
   severity: error
 activated:

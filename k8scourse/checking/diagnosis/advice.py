@@ -1,16 +1,26 @@
 """Locates a mistake, and decides which of its steps the learner gets.
 
 The edit for a slip is shown at once, and so is an Undo, because no thinking leads around it. Any other edit is the
-fix, for which the learner has to ask. Graded work gets no edit.
+fix, for which the learner has to ask. Graded work gets no edit before its answer key may be given out.
 """
 
+import re
+from collections.abc import Iterator
 from dataclasses import replace
 
-from k8scourse.checking.diagnosis.changes import CandidateEdit, Change
-from k8scourse.checking.diagnosis.mistake_sentences import destination, missing_object, slip_in, what_was_done
-from k8scourse.checking.diagnosis.mistakes import MAX_EDITS, LocatedMistake, fill_one_block
+from k8scourse.checking.diagnosis.case import Case, SourceDocument
+from k8scourse.checking.diagnosis.changes import CandidateEdit, Change, field_names, scalars
+from k8scourse.checking.diagnosis.mistake_sentences import (
+    destination,
+    is_left_out,
+    missing_field,
+    missing_object,
+    slip_in,
+    state_at,
+    what_was_done,
+)
+from k8scourse.checking.diagnosis.mistakes import MAX_EDITS, Mistake, fill_one_block
 from k8scourse.checking.diagnosis.object_differences import NAME
-from k8scourse.checking.diagnosis.snapshot import Case, SourceDocument
 from k8scourse.checking.diagnosis.trials import Fix
 from k8scourse.checking.diagnosis.wording import at_command, at_field, at_line
 from k8scourse.checking.objects import documents_of
@@ -21,8 +31,8 @@ from k8scourse.kube.machinery.fieldpath import MISSING
 _MAX_COMMAND_LINES = 20
 
 
-def advise(case: Case, mistake: LocatedMistake) -> Diagnosis:
-    """Return the place of a mistake and its steps. The cause names the kind of mistake, and is often ""."""
+def advise(case: Case, mistake: Mistake, seen: Diagnosis) -> Diagnosis:
+    """Add to what was *seen* the place of a mistake, the words for it, and its steps."""
     # An edit that would do harm by itself is offered together with those that make up for it.
     fix = mistake.fix
     if fix is not mistake.whole and fix.edits[0].changes[0].target.kind != "command":
@@ -31,16 +41,57 @@ def advise(case: Case, mistake: LocatedMistake) -> Diagnosis:
     steps = _steps(case, fix) if is_offered else ()
     undo = _needed_undo(fix)
     candidate = mistake.edit
+    slip = slip_in(case, candidate) if candidate else ""
     if candidate is None:
-        return replace(undo, cause=missing_object(case, fix.edits), fix=() if steps == undo.remedy else steps)
-    place = locate(case, _change_to_show(candidate))
-    # What the learner has not written is in none of their commands, and may be what they are to find.
-    is_visible = case.is_guided or not (case.hides_faults or candidate.changes[0].old is MISSING)
-    if not (candidate.is_own or (is_visible and place.file)):
-        place = Diagnosis("")
-    slip = slip_in(case, candidate)
-    diagnosis = replace(place, cause=what_was_done(case, candidate) or slip, remedy=undo.remedy, fix=steps)
+        place, words = undo, missing_object(case, fix.edits)
+    else:
+        place = _place_of(case, candidate)
+        words = what_was_done(case, candidate) or slip or state_at(case, candidate, is_shown=bool(place.line))
+    diagnosis = replace(
+        seen.at(place) if place.quoted else seen,
+        cause=f"{seen.cause} {words}".strip(),
+        # A mistake that has a name does not come from a misunderstood rule.
+        rule="" if slip else seen.rule,
+        background="" if slip else seen.background,
+        remedy=undo.remedy,
+        fix=steps,
+        # In a milestone, choosing a field is part of the work.
+        hint=missing_field(case, candidate) if candidate and case.answer.task.project else "",
+    )
     return diagnosis.with_fix() if (slip and len(fix.edits) == 1) or steps == undo.remedy else diagnosis
+
+
+def _place_of(case: Case, candidate: CandidateEdit) -> Diagnosis:
+    """Return the line or the command that an edit changes. Something missing has no line to blame."""
+    change = candidate.changes[0]
+    place = locate(case, _change_to_show(candidate))
+    if place.file and is_left_out(case, change):
+        return Diagnosis()
+    # What the learner has not written is in none of their commands, and may be what they are to find.
+    is_visible = case.is_guided or not (case.hides_faults or change.old is MISSING)
+    return place if candidate.is_own or (is_visible and place.file) else Diagnosis()
+
+
+def background(case: Case, mistake: Mistake | None, *, has_reason: bool) -> str:
+    """Return the goal's `feedback` if a tested fix is in its `feedback_fields`, or if nothing speaks against it."""
+    fields = case.goal.feedback_fields
+    edits = ([mistake.edit] if mistake.edit else mistake.whole.edits) if mistake else []
+    edited = {name for edit in edits for change in edit.changes for name in _edited_names(change)}
+    is_relevant = not has_reason if fields is None or not edited else not edited.isdisjoint(fields)
+    return case.goal.feedback if is_relevant else ""
+
+
+def _edited_names(change: Change) -> Iterator[str]:
+    """Yield the fields around and within a change, or its words in a command or a line. A whole object has none."""
+    for path, value in scalars([change.old, change.new], change.path) if change.path else ():
+        is_yaml = change.target.kind in ("object", "documents")
+        yield from field_names(path) if is_yaml else re.findall(r"\w[\w-]*", str(value))
+
+
+def correction(fix: Fix) -> tuple[RemedyStep, ...]:
+    """Return the steps of a fix for a report, whose reader no longer has the terminal, or none if it does harm."""
+    steps = [replace(step, kind="back") if step.kind == "undo" else step for step in fix.trial.steps]
+    return tuple(steps) if _is_advisable(fix) else ()
 
 
 def _change_to_show(candidate: CandidateEdit) -> Change:
@@ -81,9 +132,9 @@ def _needed_undo(fix: Fix) -> Diagnosis:
     undone = fix.trial.undone
     remaining = [candidate.changes[0].target for candidate in fix.candidates if not candidate.is_own]
     if undone is None or not fix.is_own or ("before", undone.start) in remaining or fix.broken_rules:
-        return Diagnosis("")
+        return Diagnosis()
     if fix.starts_again:
-        return Diagnosis("")
+        return Diagnosis()
     return replace(at_command(undone), remedy=(fix.trial.steps[0],))
 
 

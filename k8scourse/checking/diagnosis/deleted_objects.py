@@ -9,9 +9,9 @@ from contextlib import suppress
 from itertools import islice
 from typing import Any
 
+from k8scourse.checking.diagnosis.case import Case
 from k8scourse.checking.diagnosis.changes import scalars
 from k8scourse.checking.diagnosis.command_lines import only_reads
-from k8scourse.checking.diagnosis.snapshot import Case
 from k8scourse.checking.diagnosis.trials import Fix, Trial, Trials
 from k8scourse.checking.diagnosis.wording import code, title
 from k8scourse.checking.objects import as_manifest, object_id, stored_objects
@@ -35,7 +35,7 @@ def way_back(session: TaskSession, advice: str) -> str:
 def tested_way_back(case: Case, trials: Trials, diagnosis: Diagnosis) -> RemedyStep | None:
     """Return the Undo for a deleted object of the starting state that a diagnosis or its goal needs."""
     session = case.answer.session
-    advice = f"{diagnosis.summary} {diagnosis.lesson}"
+    advice = " ".join(diagnosis.paragraphs)
     for obj, command in islice(_deletions(session), _MAX_TRIED_OBJECTS):
         # A fix has been tested without the object.
         if not diagnosis.fix and _had_lost_value(case, obj):

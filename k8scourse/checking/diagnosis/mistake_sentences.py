@@ -5,11 +5,11 @@ from collections.abc import Sequence
 from typing import Any
 
 from k8scourse.analysis.differences import is_namesake
+from k8scourse.checking.diagnosis.case import Case
 from k8scourse.checking.diagnosis.changes import CandidateEdit, Change, is_misspelling
 from k8scourse.checking.diagnosis.command_lines import command_name, flag_and_value, is_wait
 from k8scourse.checking.diagnosis.object_commands import is_restart
 from k8scourse.checking.diagnosis.object_differences import LABEL_FIELDS, NAME, NAMESPACE
-from k8scourse.checking.diagnosis.snapshot import Case
 from k8scourse.checking.diagnosis.wording import code, metadata_noun, place, section, sentence, setting, title
 from k8scourse.checking.objects import documents_of, object_id
 from k8scourse.kube.machinery.fieldpath import MISSING, get_path
@@ -88,8 +88,8 @@ def missing_object(case: Case, edits: Sequence[CandidateEdit]) -> str:
         return ""
     kind = change.new["kind"]
     is_known = kind in case.visible_text or any(written.latest["kind"] == kind for written in case.objects.values())
-    is_said = case.expectation.argument.get("kind") == kind
-    return f"This goal needs one more {kind}." if case.is_guided and is_known and not is_said else ""
+    is_told = case.is_open or (case.is_guided and is_known)
+    return f"This goal needs one more {kind}." if is_told and case.expectation.argument.get("kind") != kind else ""
 
 
 def _about_order(late: str, early: str) -> str:
@@ -126,6 +126,9 @@ def _about_kept_entry(case: Case, change: Change) -> str:
 
 def _about_value(case: Case, change: Change) -> str:
     version = case.version(change.target)
+    is_ignored = any(object_id(obj) == change.target.key for obj in case.runner.ignored)
+    if change.path == NAME and is_ignored and not case.answer.task.project:
+        return f"Check leaves out your {title(version.value)}, because the task asks for another name."
     if change.path == NAMESPACE:
         return f"The {title(version.value)} is in the namespace {code(change.old)}."
     if change.path == NAME and change.target.kind == "object" and (clash := _name_clash(case, change.target.key)):
@@ -174,7 +177,7 @@ def state_at(case: Case, candidate: CandidateEdit, *, is_shown: bool) -> str:
     """Say what is missing at the place of a mistake, or what is there, unless that value *is_shown* already."""
     change = candidate.changes[0]
     kind, key = change.target
-    if not (change.path and (candidate.is_own or case.is_guided)):
+    if not (change.path and (candidate.is_own or not case.hides_faults)):
         return ""
     if kind == "command":
         if is_shown or not change.old:
@@ -193,25 +196,36 @@ def _state_of_field(case: Case, candidate: CandidateEdit, *, is_shown: bool) -> 
     if is_restart(change):
         return f"{holder} still runs its earlier Pods."
     stated = get_path(case.version(change.target).stated, change.path)
-    if candidate.is_own and case.answer.task.policy.shows_edits and is_misspelling(stated, change.new):
+    if candidate.is_own and case.shows_edits and is_misspelling(stated, change.new):
         return f"Check the spelling of {code(stated)}."  # The right one is still to be found.
     if change.old is not MISSING and stated is not MISSING:
         # Without its place, this would read as the object's own name, namespace or kind.
         is_ambiguous = change.path[-1] in ("name", "namespace", "kind") and change.path[0] not in ("metadata", "kind")
         where = f" {place(change.path)}" if is_ambiguous else ""
         return "" if is_shown else f"{holder} has {setting(change.path, _readable(case, change, stated))}{where}."
-    return "" if case.answer.task.project else missing_field(case, candidate)
+    named = "" if case.answer.task.project else missing_field(case, candidate)
+    return (
+        named or f"{holder} lacks {'an entry' if isinstance(change.path[-1], int) else 'a field'} {place(change.path)}."
+    )
+
+
+def is_left_out(case: Case, change: Change) -> bool:
+    """Return whether an edit adds a field, a block or a line. A further word in a list changes that list's line."""
+    if change.target.kind not in ("object", "documents"):
+        return change.old is MISSING
+    is_missing = change.old is MISSING or get_path(case.version(change.target).stated, change.path) is MISSING
+    is_word = bool(change.path) and isinstance(change.path[-1], int) and not isinstance(change.new, dict)
+    return is_missing and not is_word
 
 
 def missing_field(case: Case, candidate: CandidateEdit) -> str:
     """Name the field that an edit adds to what the learner has written, or return "" for any other edit."""
     change = candidate.changes[0]
-    if change.target.kind not in ("object", "documents") or not change.path:
+    if change.target.kind not in ("object", "documents") or not change.path or not is_left_out(case, change):
         return ""
-    is_missing = change.old is MISSING or get_path(case.version(change.target).stated, change.path) is MISSING
     # Choosing a field for work that is not begun, or finding a label, is left to the learner.
     is_field = isinstance(change.path[-1], str) and set(change.path[-2:-1]).isdisjoint(LABEL_FIELDS)
-    if not (is_missing and is_field and candidate.is_own and case.is_guided):
+    if not (is_field and (case.is_open or (candidate.is_own and case.is_guided))):
         return ""
     return f"{_holder(case, change)} has no {code(change.path[-1])} {place(change.path)}."
 

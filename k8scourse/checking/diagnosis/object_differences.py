@@ -7,6 +7,7 @@ from itertools import islice
 from typing import Any
 
 from k8scourse.analysis.differences import pair, similarity
+from k8scourse.checking.diagnosis.case import AnswerState, Case, Version, WrittenObject
 from k8scourse.checking.diagnosis.changes import (
     MAX_ENTRIES,
     CandidateEdit,
@@ -18,7 +19,6 @@ from k8scourse.checking.diagnosis.changes import (
     is_misspelling,
     scalars,
 )
-from k8scourse.checking.diagnosis.snapshot import Case, Snapshot, Version, WrittenObject
 from k8scourse.checking.objects import RBAC_KINDS, as_manifest, object_id, pod_spec
 from k8scourse.kube.machinery.fieldpath import MISSING, Path, all_fields, get_path, remove_path, set_path
 from k8scourse.kube.machinery.objects import Object, controller_of
@@ -103,12 +103,12 @@ def _intended(written: object, words: Sequence[str]) -> str:
     return next((word for word in words if is_misspelling(written, word)), "")
 
 
-def object_candidates(case: Case, reference: Snapshot) -> list[CandidateEdit]:
+def object_candidates(case: Case, reference: AnswerState) -> list[CandidateEdit]:
     """Return the edits that together turn the learner's objects into those of a reference solution."""
     return _candidates(case, reference, _counterparts(case, reference))
 
 
-def closest_reference(case: Case) -> Snapshot | None:
+def closest_reference(case: Case) -> AnswerState | None:
     """Return the solution, unless an alternative has more of the fields, objects and files that the learner chose."""
     closest = None
     fewest = 0
@@ -131,7 +131,7 @@ def closest_reference(case: Case) -> Snapshot | None:
     return closest
 
 
-def candidates_in_own_words(case: Case, reference: Snapshot) -> list[CandidateEdit]:
+def candidates_in_own_words(case: Case, reference: AnswerState) -> list[CandidateEdit]:
     """Return `object_candidates` for a reference that has the learner's labels, keys and values, if these differ."""
     pairs = _counterparts(case, reference)
     words = _own_words(case, pairs)
@@ -196,7 +196,7 @@ def _without_defaults(value: Any, path: Path, stated: Set[tuple[str, ...]]) -> A
     return {key: _without_defaults(value[key], (*path, key), stated) for key in kept}
 
 
-def _stated_fields(reference: Snapshot, kind: str) -> set[tuple[str, ...]]:
+def _stated_fields(reference: AnswerState, kind: str) -> set[tuple[str, ...]]:
     fields = set()
     for written in reference.objects.values():
         if written.source and written.latest["kind"] == kind:
@@ -204,7 +204,7 @@ def _stated_fields(reference: Snapshot, kind: str) -> set[tuple[str, ...]]:
     return fields
 
 
-def _changes(reference: Snapshot, written: WrittenObject, wanted: Object) -> Iterator[Change]:
+def _changes(reference: AnswerState, written: WrittenObject, wanted: Object) -> Iterator[Change]:
     for change in compare(written.target, written.obj, wanted):
         if isinstance(change.new, dict | list):
             stated = _stated_fields(reference, wanted["kind"])
@@ -213,7 +213,7 @@ def _changes(reference: Snapshot, written: WrittenObject, wanted: Object) -> Ite
             yield change
 
 
-def _candidates(case: Case, reference: Snapshot, pairs: _Pairs) -> list[CandidateEdit]:
+def _candidates(case: Case, reference: AnswerState, pairs: _Pairs) -> list[CandidateEdit]:
     if renaming := _renaming_of_copy(pairs):
         return [CandidateEdit(Rank.NEAR_MISS, (renaming,))]
     candidates = []
@@ -240,7 +240,7 @@ def _renaming_of_copy(pairs: _Pairs) -> Change | None:
 
 
 def _whole_object_candidate(
-    case: Case, reference: Snapshot, written: WrittenObject, wanted: Object | None
+    case: Case, reference: AnswerState, written: WrittenObject, wanted: Object | None
 ) -> CandidateEdit:
     """Return the candidate that creates or deletes an object, or replaces it with one of another kind."""
     target = written.target if written.obj else Target("object", object_id(wanted or {}))
@@ -357,7 +357,7 @@ def _leaves(path: Path, value: object) -> set[tuple[str, ...]]:
     return {(*field_names(inner)[-1:], str(scalar)) for inner, scalar in scalars(value, path)}
 
 
-def _counterparts(case: Case, reference: Snapshot) -> list[tuple[WrittenObject, Object | None]]:
+def _counterparts(case: Case, reference: AnswerState) -> list[tuple[WrittenObject, Object | None]]:
     """Return `_pairs`, with the learner's names in place of those that the reference was free to choose."""
     pairs = list(_pairs(case, reference))
     for written, wanted in list(pairs):
@@ -393,7 +393,7 @@ def _renamed(obj: Object, target: Object, name: str) -> Object:
     return set_path(obj, "metadata.name", name) if object_id(obj) == object_id(target) else obj
 
 
-def _pairs(case: Case, reference: Snapshot) -> Iterator[tuple[WrittenObject, Object | None]]:
+def _pairs(case: Case, reference: AnswerState) -> Iterator[tuple[WrittenObject, Object | None]]:
     """Yield each object that either side has written: the learner's version, and that of the reference."""
     created = []
     for key, written in case.objects.items():

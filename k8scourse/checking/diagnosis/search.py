@@ -1,12 +1,12 @@
-"""The diagnosis of a failed goal, which is the same for every task.
-
-    what was observed (`observation.py`), why, and the rule behind that (`causes.py`)
-    the place of one mistake, and its tested fix (`advice.py`)
+"""Adds to the evidence of a failed goal what only a tested fix can tell: the place of a mistake, and its edit.
 
 Differences from the task's words and from the reference solution only suggest where to look (`strategies.py`). An edit
-counts if it helps once it is made on a fork (`trials.py`). Beside its line, Check says only what that edit removes
-(`mistakes.py`). Work that never reached the cluster comes before all of this (`requests.py`). A refused command may
-have been the wrong idea, so the diagnosis goes on after it, unless a trial shows that overcoming the refusal helps.
+counts if the goal passes once it is made on a fork (`trials.py`), and `advice.py` says where that is. For example, a
+policy opens port 8080, and the solution's opens 6379. With that one value replaced, the goal passes, so Check quotes
+the line with the port.
+
+Work that never reached the cluster comes before all of this (`obstacles.py`). A refused command may have been the wrong
+idea, so the search goes on after it, unless a trial shows that overcoming the refusal helps.
 """
 
 import warnings
@@ -14,23 +14,16 @@ from collections.abc import Sequence
 from dataclasses import replace
 from typing import NamedTuple
 
-from k8scourse.checking.diagnosis.advice import advise, locate
-from k8scourse.checking.diagnosis.causes import blamed_values, why
+from k8scourse.checking.diagnosis.advice import advise, background, locate
+from k8scourse.checking.diagnosis.case import Case
 from k8scourse.checking.diagnosis.changes import CandidateEdit, Rank, Target
 from k8scourse.checking.diagnosis.command_lines import command_name, flag_and_value
 from k8scourse.checking.diagnosis.deleted_objects import tested_way_back
-from k8scourse.checking.diagnosis.mistake_sentences import missing_field, state_at
-from k8scourse.checking.diagnosis.mistakes import (
-    LocatedMistake,
-    mistake_behind,
-    mistake_behind_error,
-    one_mistake,
-)
+from k8scourse.checking.diagnosis.evidence import evidence
+from k8scourse.checking.diagnosis.mistakes import MAX_EDITS, Mistake, fill_one_block, one_mistake
 from k8scourse.checking.diagnosis.object_differences import NAME, NAMESPACE
-from k8scourse.checking.diagnosis.observation import captions_of_test, observation, observes_value, where_observed
-from k8scourse.checking.diagnosis.requests import Obstacle, mentions, obstacles
-from k8scourse.checking.diagnosis.snapshot import Case
-from k8scourse.checking.diagnosis.statements import explains_itself, observed
+from k8scourse.checking.diagnosis.obstacles import Obstacle, mentions, obstacles
+from k8scourse.checking.diagnosis.reasons import findings_about, reason_lines
 from k8scourse.checking.diagnosis.strategies import (
     FOR_INDEPENDENT_GOALS,
     STRATEGIES,
@@ -41,142 +34,90 @@ from k8scourse.checking.diagnosis.strategies import (
 )
 from k8scourse.checking.diagnosis.text_differences import command_candidates, file_candidates
 from k8scourse.checking.diagnosis.trials import Fix, Trials
-from k8scourse.checking.diagnosis.wording import at_field, sentence
 from k8scourse.checking.goal_runner import Steps
 from k8scourse.checking.result import Diagnosis
-from k8scourse.checking.rules.diff import overlaps
 from k8scourse.checking.task_session import CommandRecord
-from k8scourse.kube.machinery.fieldpath import parse_path
-from k8scourse.scenario.wording import permissions
-
-UNKNOWN = "This goal is not met yet."
-_MAX_WORDS = 30
-"""A longer message leaves its observation to the evidence, because a reason begins with its own symptom."""
+from k8scourse.kube.machinery.reasons import subject_of
 
 
 class Search(NamedTuple):
-    """A diagnosis, with the mistake that a trial has shown, and the obstacle that it reports."""
+    """A diagnosis, with the mistake that a trial has shown. That `is_new` unless an earlier goal has it too."""
 
     diagnosis: Diagnosis
-    mistake: LocatedMistake | None = None
-    obstacle: Obstacle | None = None
+    mistake: Mistake | None = None
+    is_new: bool = True
 
 
 def diagnose(case: Case) -> Steps[Diagnosis]:
     """Return what Check says about a goal that is not met. This pauses before each trial, and changes nothing."""
-    if case.answer.task.policy.is_from_pool:
-        return only_observed(case)
+    if case.shows_only_symptom:
+        return evidence(case)
     trials = Trials(case)
     try:
         diagnosis = (yield from search(case, trials)).diagnosis
         step = None if diagnosis.remedy else tested_way_back(case, trials, diagnosis)
-    except Exception as error:  # noqa: BLE001 (An answer can contain anything, and its score must not depend on this.)
+    except Exception:  # noqa: BLE001 (An answer can contain anything, and its score must not depend on this.)
         warnings.warn(f"{case.answer.task.id}: the diagnosis failed: {error!r}", RuntimeWarning, stacklevel=1)
-        return Diagnosis(observed=UNKNOWN)
-    if diagnosis.observed == UNKNOWN and diagnosis.lesson:
-        diagnosis = replace(diagnosis, is_cause_enough=True)  # The goal's empty box already says that it is not met.
+        return Diagnosis(f"The test finds: {case.result.found}")
     return replace(diagnosis, remedy=(step,)) if step else diagnosis
 
 
-def only_observed(case: Case) -> Diagnosis:
-    """Return the diagnosis for an incident, in which finding the cause is the task."""
-    return Diagnosis(observed=observation(case) or UNKNOWN)
-
-
-def search(case: Case, trials: Trials, known: Fix | None = None, *, is_begun: bool = True) -> Steps[Search]:
-    """Search for the mistake behind a failed goal.
-
-    Args:
-        case: The goal.
-        trials: Runs the trials.
-        known: The fix of an earlier goal, if it meets this one too.
-        is_begun: Whether the learner has worked on the goal, so that there may be something to correct.
-    """
-    found = yield from _search(case, trials, known, is_begun=is_begun)
-    diagnosis = found.diagnosis
-    if not (diagnosis.quoted or diagnosis.remedy or found.obstacle):
-        diagnosis = _with_named_field(case, diagnosis, found.mistake)
-    if not diagnosis.observed:
-        seen = observation(case) or UNKNOWN
-        diagnosis = replace(diagnosis, observed=seen, is_cause_enough=bool(diagnosis.cause))
-    is_evident = explains_itself(case) and diagnosis.observed != UNKNOWN
-    is_explained = is_evident or case.answer.task.policy.plays_drills or diagnosis.cause or diagnosis.quoted
-    return found._replace(diagnosis=replace(diagnosis, is_explained=bool(is_explained or diagnosis.remedy)))
-
-
-def _search(case: Case, trials: Trials, fix: Fix | None, *, is_begun: bool) -> Steps[Search]:
-    policy = case.answer.task.policy
-    # A failed command may belong to any problem of an exam, and is how a learner reproduces an incident's symptom.
-    blocked = [] if fix or policy.has_independent_goals or policy.is_from_pool else list(obstacles(case, trials))
-    if policy.plays_drills:
+def search(case: Case, trials: Trials, known: Fix | None = None) -> Steps[Search]:
+    """Search for the mistake behind a failed goal. *known* is the fix of an earlier goal, if it meets this one too."""
+    blocked = [] if known else list(obstacles(case, trials))
+    if case.answer.task.policy.plays_drills:
         # A drill says what went wrong. The design is the learner's, and each trial would take seconds.
-        drill = Search(Diagnosis(observed=case.result.found))
-        return Search(blocked[0].diagnosis, obstacle=blocked[0]) if blocked else drill
+        return Search(blocked[0].diagnosis if blocked else Diagnosis(case.result.found))
     obstacle = next((obstacle for obstacle in blocked if obstacle.is_latest), None)
-    if obstacle and (diagnosis := (yield from _if_in_the_way(case, trials, obstacle))):
-        return Search(diagnosis, obstacle=obstacle)
-    if fix is None and is_begun and case.has_work:
-        fix = yield from _tested_fix(case, trials)
-    mistake = None
-    advice = Diagnosis()
-    if fix:
-        mistake = yield from one_mistake(case, trials, fix)
-        advice = advise(case, mistake)
+    if obstacle and (found := (yield from _if_in_the_way(case, trials, obstacle))):
+        return found
+    fix = known or ((yield from _tested_fix(case, trials)) if case.has_work else None)
+    mistake = (yield from one_mistake(case, trials, fix)) if fix else None
+    diagnosis = _explained(case, mistake)
     if obstacle is None:
-        obstacle = _earlier_obstacle(blocked, advice, mistake, fix)
-        if obstacle and (diagnosis := (yield from _if_in_the_way(case, trials, obstacle))):
-            return Search(diagnosis, obstacle=obstacle)
-    diagnosis = yield from _with_reason(case, trials, advice, mistake)
-    return Search(_after_refusal(obstacle, diagnosis, fix) if obstacle else diagnosis, mistake, obstacle)
+        obstacle = _earlier_obstacle(blocked, diagnosis, mistake)
+        if obstacle and (found := (yield from _if_in_the_way(case, trials, obstacle))):
+            return found
+    return Search(_after_refusal(obstacle, diagnosis, fix) if obstacle else diagnosis, mistake, known is None)
 
 
-def _with_named_field(case: Case, diagnosis: Diagnosis, mistake: LocatedMistake | None) -> Diagnosis:
-    """Point to the learner's own field that the test has refused, or else to the goal's `field`."""
-    result = case.result
-    written = case.objects.get(result.source)
-    if written is None or written.source is None or not (result.field or case.goal.field):
-        return diagnosis
-    path = parse_path(result.field or case.goal.field)
-    if result.field:
-        is_place = case.version(written.target).is_own(path)
-    else:
-        is_elsewhere = mistake is not None and not any(overlaps(one.path, path) for one in mistake.whole.changes)
-        is_place = not (case.hides_faults or is_elsewhere)
-    at = at_field(case.answer, written.source, path)
-    located = replace(diagnosis, file=at.file, line=at.line, quoted=at.quoted, source=at.source, field=at.field)
-    return located if is_place else diagnosis
+def _explained(case: Case, mistake: Mistake | None) -> Diagnosis:
+    """Join the evidence and the advice."""
+    is_own = mistake is not None and mistake.whole.is_all_own
+    seen = evidence(case, is_own_mistake=is_own)
+    if mistake and not (case.findings or seen.reasons or seen.cause or case.is_about_settings):
+        seen = replace(seen, reasons=_reasons_ended_by(case, mistake.whole, is_own=is_own))
+    if not (seen.cause or seen.rule):
+        seen = replace(seen, background=background(case, mistake, has_reason=bool(seen.reasons)))
+    return advise(case, mistake, seen) if mistake else seen
 
 
-def _with_reason(case: Case, trials: Trials, advice: Diagnosis, mistake: LocatedMistake | None) -> Steps[Diagnosis]:
-    """Return the message about a mistake, or about another one if nothing that its edit removes may be said."""
-    reason = why(case, mistake)
-    if mistake and not reason.cause and not mistake.removes(observed(case)):
-        # The observation will be the only sentence, so the line must go with that.
-        mistake = yield from mistake_behind(case, trials, mistake.whole, [observed(case)])
-        advice = advise(case, mistake)
-        reason = why(case, mistake)
-    return _explained(case, advice, mistake, reason)
+def _reasons_ended_by(case: Case, fix: Fix, *, is_own: bool) -> tuple[str, ...]:
+    """Return the reasons that the objects of a fix have in the learner's test, and no longer have after the fix."""
+    keys = [change.target.key for change in fix.changes if change.target.kind == "object"]
+    subjects = [subject_of(case.stored[key]) for key in keys if key in case.stored]
+    remaining = {finding.chain[-1].code for finding in findings_about(fix.run, subjects)}
+    ended = [finding for finding in findings_about(case, subjects) if finding.chain[-1].code not in remaining]
+    return reason_lines(case, ended, is_own_mistake=is_own)
 
 
 # Work that never reached the cluster
 
 
-def _earlier_obstacle(
-    blocked: Sequence[Obstacle], advice: Diagnosis, mistake: LocatedMistake | None, fix: Fix | None
-) -> Obstacle | None:
+def _earlier_obstacle(blocked: Sequence[Obstacle], diagnosis: Diagnosis, mistake: Mistake | None) -> Obstacle | None:
     """Return an obstacle that is still in the way, unless the goal fails because of a mistake elsewhere."""
-    is_own = bool(advice.remedy or (mistake and mistake.edit and mistake.is_own))
+    is_own = bool(diagnosis.remedy or (mistake and mistake.edit and mistake.edit.is_own))
     for obstacle in blocked:
-        is_same_command = obstacle.command is not None and obstacle.diagnosis.quoted == advice.quoted
-        if is_same_command or not (is_own or _is_unrelated(obstacle.command, fix)):
+        is_same_command = obstacle.command is not None and obstacle.diagnosis.quoted == diagnosis.quoted
+        if is_same_command or not (is_own or _is_unrelated(obstacle.command, mistake and mistake.whole)):
             return obstacle
     return None
 
 
-def _if_in_the_way(case: Case, trials: Trials, obstacle: Obstacle) -> Steps[Diagnosis | None]:
+def _if_in_the_way(case: Case, trials: Trials, obstacle: Obstacle) -> Steps[Search | None]:
     """Return the diagnosis of an obstacle, or None if it is a refusal and no trial shows that overcoming it helps."""
     tested = yield from _with_mistake(case, trials, obstacle)
-    return tested or (None if obstacle.refusal else obstacle.diagnosis)
+    return tested or (None if obstacle.refusal else Search(obstacle.diagnosis))
 
 
 def _after_refusal(obstacle: Obstacle, diagnosis: Diagnosis, fix: Fix | None) -> Diagnosis:
@@ -184,17 +125,14 @@ def _after_refusal(obstacle: Obstacle, diagnosis: Diagnosis, fix: Fix | None) ->
     refused = obstacle.diagnosis
     if not (diagnosis.quoted or diagnosis.remedy or diagnosis.fix or refused.file):
         diagnosis = replace(diagnosis, quoted=refused.quoted)
-    if not (diagnosis.cause or diagnosis.lesson):
-        diagnosis = replace(diagnosis, background=refused.background)
-    seen = "" if diagnosis.is_cause_enough else diagnosis.observed
-    return replace(diagnosis, observed=f"{_refusal_beside(obstacle, fix)} {seen}".strip(), is_cause_enough=False)
+    return replace(diagnosis, observed=f"{_refusal_beside(obstacle, fix)} {diagnosis.observed}")
 
 
 def _refusal_beside(obstacle: Obstacle, fix: Fix | None) -> str:
     """Return the words for an obstacle. They advise replacing an object only if the fix has done that."""
     needs_replace = obstacle.command is not None and obstacle.command.needs_replace
     has_replaced = needs_replace and fix is not None and fix.trial.has_deleted
-    return obstacle.refusal if obstacle.refusal and not has_replaced else obstacle.diagnosis.cause
+    return obstacle.refusal if obstacle.refusal and not has_replaced else obstacle.diagnosis.observed
 
 
 def _is_unrelated(command: CommandRecord | None, fix: Fix | None) -> bool:
@@ -211,26 +149,30 @@ def _is_unrelated(command: CommandRecord | None, fix: Fix | None) -> bool:
     return bool(names) and not mentions(command, names)
 
 
-def _with_mistake(case: Case, trials: Trials, obstacle: Obstacle) -> Steps[Diagnosis | None]:
+def _with_mistake(case: Case, trials: Trials, obstacle: Obstacle) -> Steps[Search | None]:
     """Return an obstacle's diagnosis with the edit that lets its command succeed, or None if no trial finds one."""
     diagnosis = obstacle.diagnosis
-    is_explained = diagnosis.remedy or (case.answer.is_manifest(diagnosis.file) and diagnosis.command)
-    if obstacle.command is None or is_explained or case.reference is None:
+    if obstacle.command is None or diagnosis.remedy or obstacle.is_explained or case.reference is None:
         return None
     compare = file_candidates if diagnosis.file else command_candidates
     fix = yield from trials.smallest(compare(case, case.reference))
-    if fix is None:
+    mistake = fix and (yield from _mistake_behind_error(case, trials, fix, obstacle))
+    if not mistake:
         return None
-    suspects = [edit for edit in fix.edits if _is_tested_against(case, edit, obstacle)]
-    mistake = yield from mistake_behind_error(case, trials, fix, suspects)
-    if mistake is None:
+    if not (diagnosis.file or all(_corrects(candidate, obstacle.command) for candidate in mistake.fix.candidates)):
         return None
-    advice = advise(case, mistake)
-    if diagnosis.file or all(_corrects(candidate, obstacle.command) for candidate in mistake.fix.candidates):
-        cause = f"{_refusal_beside(obstacle, fix)} {advice.cause}".strip()
-        return replace(
-            advice if advice.quoted else diagnosis, background="", cause=cause, remedy=advice.remedy, fix=advice.fix
-        )
+    return Search(advise(case, mistake, replace(diagnosis, observed=_refusal_beside(obstacle, fix))), mistake)
+
+
+def _mistake_behind_error(case: Case, trials: Trials, fix: Fix, obstacle: Obstacle) -> Steps[Mistake | None]:
+    """Return the edit that lets a failed command succeed. A trial ends at a command that fails."""
+    suspects = [edit for edit in fix.edits if edit.is_begun and _is_tested_against(case, edit, obstacle)]
+    if suspects and (len(fix.edits) == 1 or fill_one_block(case, fix.edits)):
+        return Mistake(suspects[0], fix, fix)
+    trials.allow(MAX_EDITS)
+    for edit in suspects[:MAX_EDITS]:
+        if alone := (yield from trials.make([edit])):
+            return Mistake(edit, alone, fix)
     return None
 
 
@@ -269,12 +211,10 @@ def _first_fix(case: Case, trials: Trials, strategies: Sequence[Strategy]) -> St
     """Return the first fix of the learner's own work, or else the first that only continues it."""
     differences = Differences(case)
     unfinished = None
-    seen: list[CandidateEdit] = []
     for strategy in strategies:
-        if unfinished and strategy.undoes:
+        if trials.is_exhausted or (unfinished and strategy.undoes):
             break
         candidates = strategy.candidates(differences)
-        seen += candidates
         # The objects that remaining commands would change tell the learner more than the commands do.
         may_tell_more = unfinished is None or (unfinished.has_only_commands and strategy.candidates is objects)
         fix = yield from _tried(trials, strategy, candidates if may_tell_more else _first_slip(candidates))
@@ -282,8 +222,6 @@ def _first_fix(case: Case, trials: Trials, strategies: Sequence[Strategy]) -> St
             return (yield from _instead_of_right_line(case, trials, fix, candidates)) or fix
         if fix and may_tell_more and not fix.is_own:
             unfinished = fix
-    if unfinished and (blamed := _blamed_candidate(case, unfinished, seen)):
-        return (yield from trials.attempt([blamed])) or unfinished
     return unfinished
 
 
@@ -314,21 +252,6 @@ def _takes_back(case: Case, candidate: CandidateEdit) -> bool:
     return written is not None and not written.is_new and change in written.reversal
 
 
-def _blamed_candidate(case: Case, unfinished: Fix, candidates: Sequence[CandidateEdit]) -> CandidateEdit | None:
-    """Return an edit of the learner's value that the reason names. Further work may only make up for that mistake."""
-    values = [
-        candidate
-        for candidate in candidates
-        if candidate.rank is Rank.WRONG_VALUE and isinstance(candidate.changes[0].old, str)
-    ]
-    blamed = blamed_values(case, unfinished) if values else frozenset()
-    for candidate in values:
-        change = candidate.changes[0]
-        if blamed & (set(change.old.split()) - set(str(change.new).split())):
-            return candidate
-    return None
-
-
 def _first_slip(candidates: Sequence[CandidateEdit]) -> list[CandidateEdit]:
     """Return what is still worth a trial once it is known that the learner's work can be continued."""
     return [candidate for candidate in candidates if candidate.rank is Rank.NEAR_MISS][:1]
@@ -341,77 +264,3 @@ def _repetition(case: Case, trials: Trials, fix: Fix) -> Steps[Fix | None]:
     if command is None or fix.trial.undone or command is case.answer.commands[-1]:
         return None
     return (yield from trials.attempt([next_command(case, command.text)]))
-
-
-# The message
-
-
-def _explained(case: Case, advice: Diagnosis, mistake: LocatedMistake | None, reason: Diagnosis) -> Diagnosis:
-    """Join the observation, the reason and the advice. Any of them may have no words."""
-    policy = case.answer.task.policy
-    seen = observation(case, is_own_mistake=mistake is not None and mistake.fix.is_all_own)
-    if policy.has_independent_goals:
-        seen = seen or sentence(case.result.found)  # An exam has tests of its own, which word what they have found.
-    if _states_count(case, reason.cause):
-        seen = ""  # It would repeat the number, with labels that may exist only for the test.
-    what_is_wrong = advice.cause or _state(case, mistake, advice, reason, seen)
-    cause = f"{reason.cause} {what_is_wrong}".strip()
-    is_folded = bool(reason.cause) and _is_needless(case, seen, cause, mistake)
-    if is_folded or (reason.cause and not seen):
-        cause = _with_opening(where_observed(case), cause)
-    # A mistake that has a name, such as a slip, does not come from a misunderstood rule.
-    shows_rule = not (seen or cause) or (policy.shows_edits and not advice.cause)
-    command = permissions.review_command(case.expectation) or reason.command
-    evidence = [*captions_of_test(case), seen if is_folded else "", *reason.evidence]
-    return replace(
-        advice,
-        cause=cause,
-        observed=seen,
-        is_cause_enough=is_folded,
-        rule=reason.rule if shows_rule else "",
-        background=reason.background if shows_rule else "",
-        evidence=tuple(filter(None, evidence)),
-        command="" if case.reveals(command) else command,
-        hint=_left_to_hint(case, mistake),
-    )
-
-
-def _states_count(case: Case, cause: str) -> bool:
-    """Return whether a cause is the author's sentence for exactly the number of objects that the goal has found."""
-    stated = next((one for one in case.goal.causes if one.text == cause and len(one.when) == 1), None)
-    if stated is None or case.expectation.word != "count":
-        return False
-    count = stated.when[0].value.get("count", {})
-    return "equals" in count and {**count, "equals": None} == {**case.expectation.argument, "equals": None}
-
-
-def _is_needless(case: Case, seen: str, cause: str, mistake: LocatedMistake | None) -> bool:
-    """Return whether an observation would only distract from a cause that begins with a reason."""
-    is_about_another = mistake is not None and not mistake.removes(observed(case))
-    is_too_long = len(f"{seen} {cause}".split()) > _MAX_WORDS and not explains_itself(case)
-    # The author's own sentence says better what the output of their script means.
-    is_reworded = case.expectation.word == "output" and any(cause.startswith(one.text) for one in case.goal.causes)
-    return is_about_another or is_too_long or is_reworded
-
-
-def _left_to_hint(case: Case, mistake: LocatedMistake | None) -> str:
-    """Name a missing field in a milestone, where choosing it is part of the work."""
-    return missing_field(case, mistake.edit) if mistake and mistake.edit and case.answer.task.project else ""
-
-
-def _state(case: Case, mistake: LocatedMistake | None, advice: Diagnosis, reason: Diagnosis, seen: str) -> str:
-    """Describe the place of the edit, without repeating a value that the rest of the message has."""
-    if mistake is None or mistake.edit is None:
-        return ""
-    if mistake.edit.changes[0].target.kind == "lines" and len(mistake.fix.edits) > 1:
-        return ""  # A line that is missing may be one that the learner has written differently.
-    is_shown = advice.line or (reason.cause and not case.hides_faults) or (seen and observes_value(case))
-    return state_at(case, mistake.edit, is_shown=bool(is_shown))
-
-
-def _with_opening(opening: str, cause: str) -> str:
-    """Say where a cause was observed, because the learner's own cluster may look fine."""
-    first, _, rest = cause.partition(" ")
-    if opening and first in ("The", "A"):
-        return f"{opening}{first.lower()} {rest}"
-    return cause if first[:1].isupper() else opening + cause

@@ -9,6 +9,7 @@ from collections.abc import Callable
 from functools import cached_property
 from typing import NamedTuple
 
+from k8scourse.checking.diagnosis.case import Case
 from k8scourse.checking.diagnosis.changes import CandidateEdit, Change, Rank, Target, scalars
 from k8scourse.checking.diagnosis.command_lines import command_name, creates, is_wait, only_reads
 from k8scourse.checking.diagnosis.object_commands import restart_command
@@ -18,7 +19,6 @@ from k8scourse.checking.diagnosis.object_differences import (
     near_misses,
     object_candidates,
 )
-from k8scourse.checking.diagnosis.snapshot import Case
 from k8scourse.checking.diagnosis.text_differences import command_candidates, file_candidates, moved_before
 from k8scourse.checking.objects import WORKLOADS, object_id, pod_spec
 from k8scourse.kube.images.behavior import repository

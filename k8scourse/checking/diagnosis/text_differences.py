@@ -4,6 +4,7 @@ import re
 from collections.abc import Iterator, Sequence
 
 from k8scourse.analysis.differences import pair
+from k8scourse.checking.diagnosis.case import YAML_SUFFIXES, AnswerState, Case
 from k8scourse.checking.diagnosis.changes import (
     MAX_ENTRIES,
     CandidateEdit,
@@ -21,7 +22,6 @@ from k8scourse.checking.diagnosis.command_lines import (
     split_words,
 )
 from k8scourse.checking.diagnosis.object_differences import field_candidates
-from k8scourse.checking.diagnosis.snapshot import YAML_SUFFIXES, Case, Snapshot
 from k8scourse.checking.objects import documents_of
 from k8scourse.checking.task_session import CommandRecord
 from k8scourse.kube.machinery.fieldpath import MISSING
@@ -29,7 +29,7 @@ from k8scourse.kube.machinery.fieldpath import MISSING
 # Commands
 
 
-def command_candidates(case: Case, reference: Snapshot) -> list[CandidateEdit]:
+def command_candidates(case: Case, reference: AnswerState) -> list[CandidateEdit]:
     """Return the words that differ in corresponding commands, and the missing, misplaced and additional commands."""
     needed = [command for command in _comparable(reference) if not _edits_file(reference, command)]
     needed = [command for command in needed if not only_reads(command.text) or command.text.startswith("sleep")]
@@ -66,16 +66,16 @@ def moved_before(command: CommandRecord, position: int) -> CandidateEdit:
     return CandidateEdit(Rank.WRONG_VALUE, (_removal(command), insertion))
 
 
-def _has_effect(answer: Snapshot, command: CommandRecord) -> bool:
+def _has_effect(answer: AnswerState, command: CommandRecord) -> bool:
     return command.result.ok and command.start in answer.undo_positions and not only_reads(command.text)
 
 
-def _comparable(answer: Snapshot) -> list[CommandRecord]:
+def _comparable(answer: AnswerState) -> list[CommandRecord]:
     commands = [command for command in answer.commands if "\n" not in command.text and command_name(command.text)]
     return commands[-MAX_ENTRIES:]
 
 
-def _edits_file(answer: Snapshot, command: CommandRecord) -> bool:
+def _edits_file(answer: AnswerState, command: CommandRecord) -> bool:
     """Return whether a command does what a learner would do in the editor."""
     is_editor = command_name(command.text) in ("sed", "echo", "cat")
     return is_editor and any(
@@ -171,7 +171,7 @@ def _with_key_of(word: str, other: object) -> str:
 # Files
 
 
-def file_candidates(case: Case, reference: Snapshot) -> list[CandidateEdit]:
+def file_candidates(case: Case, reference: AnswerState) -> list[CandidateEdit]:
     """Return the edits that together turn the learner's files into those of a reference solution."""
     answer = case.answer
     candidates: list[CandidateEdit] = []
@@ -190,7 +190,7 @@ def file_candidates(case: Case, reference: Snapshot) -> list[CandidateEdit]:
     return [*field_candidates(case, changes), *candidates]
 
 
-def _line_candidates(answer: Snapshot, file: str, wanted_text: str) -> Iterator[CandidateEdit]:
+def _line_candidates(answer: AnswerState, file: str, wanted_text: str) -> Iterator[CandidateEdit]:
     target = Target("lines", file)
     spans = list(_statements(answer.files[file]))
     own = list(_statements(answer.files[file]).values())

@@ -13,6 +13,7 @@ from functools import cached_property
 from typing import Any
 
 from k8scourse.analysis.manifests.yaml_text import with_documents
+from k8scourse.checking.diagnosis.case import Case
 from k8scourse.checking.diagnosis.changes import CandidateEdit, Change, Target, apply_changes, compare
 from k8scourse.checking.diagnosis.command_lines import (
     changing_commands,
@@ -30,7 +31,6 @@ from k8scourse.checking.diagnosis.object_commands import (
     restart_command,
     update_command,
 )
-from k8scourse.checking.diagnosis.snapshot import Case
 from k8scourse.checking.goal_runner import GoalRunner, Steps
 from k8scourse.checking.objects import as_manifest, documents_of, is_gone, object_id, stored_objects
 from k8scourse.checking.result import GoalResult, RemedyStep
@@ -46,7 +46,7 @@ from k8scourse.tasks.model import Goal
 from k8scourse.tasks.project import EARLIER
 
 MAX_TRIALS = 20
-"""The number of trials in one search for a fix."""
+"""The number of trials for one answer."""
 MAX_STEPS = 20_000
 """No trial begins after the earlier ones have taken this many simulation steps."""
 _MAX_ACTION_STEPS = 4_000
@@ -232,14 +232,22 @@ class Fix:
         return keys
 
 
-class Trials:
-    """Runs the trials of one diagnosis. None of them touches the learner's session."""
+@dataclass
+class Budget:
+    """What the search has used for one answer, and up to which count it may go on after `MAX_TRIALS`."""
 
-    def __init__(self, case: Case) -> None:
+    trials: int = 0
+    steps: int = 0
+    allowed: int = 0
+
+
+class Trials:
+    """Runs the trials for one goal. None of them touches the learner's session."""
+
+    def __init__(self, case: Case, budget: Budget | None = None) -> None:
         self._case = case
         self._results: dict[str, Fix | None] = {}
-        self._steps = 0
-        self._allowed = 0
+        self._budget = budget or Budget()
 
     def fork(self) -> Trial:
         """Begin a trial in the learner's present state."""
@@ -331,14 +339,14 @@ class Trials:
 
     @property
     def is_exhausted(self) -> bool:
-        count = len(self._results)
-        if count < self._allowed:
-            return self._steps >= 2 * MAX_STEPS
-        return count >= MAX_TRIALS or self._steps >= MAX_STEPS
+        budget = self._budget
+        if budget.trials < budget.allowed:
+            return budget.steps >= 2 * MAX_STEPS
+        return budget.trials >= MAX_TRIALS or budget.steps >= MAX_STEPS
 
     def allow(self, count: int) -> None:
         """Allow some further trials for a fix that has been found, even if the search has used up its own."""
-        self._allowed = max(self._allowed, len(self._results) + count)
+        self._budget.allowed = max(self._budget.allowed, self._budget.trials + count)
 
     def attempt(self, candidates: Sequence[CandidateEdit], *, undoes: bool = False) -> Steps[Fix | None]:
         """Make the edits of all *candidates*, and return them if they meet the goal and lose no other."""
@@ -357,10 +365,11 @@ class Trials:
                     return None
                 fix = self._results[key] = Fix(self._case, candidates, trial)
                 start = trial.session.first_step if trial.undone else self._case.answer.cluster.view.steps
-                self._steps += max(0, fix.run.end.view.steps - start)
+                self._budget.steps += max(0, fix.run.end.view.steps - start)
             except K8sCourseError, OSError:
                 # The edit does not fit the learner's file, the API server rejects it, or it exceeds a limit.
                 self._results[key] = None
+            self._budget.trials += 1
         if fix := self._results.get(key):
             fix.candidates = candidates
         return fix

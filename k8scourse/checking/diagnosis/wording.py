@@ -2,52 +2,49 @@
 
 import json
 import re
-from collections.abc import Container
 from dataclasses import replace
 from typing import Any
 
+from k8scourse.checking.diagnosis.case import AnswerState, SourceDocument
 from k8scourse.checking.diagnosis.changes import field_names
-from k8scourse.checking.diagnosis.snapshot import Snapshot, SourceDocument
-from k8scourse.checking.objects import WORKLOADS, is_object, object_id
+from k8scourse.checking.objects import is_object, object_id
 from k8scourse.checking.result import Diagnosis
 from k8scourse.checking.task_session import CommandRecord
-from k8scourse.kube.machinery.fieldpath import Path, format_path, get_path
+from k8scourse.kube.machinery.fieldpath import Path, all_fields, format_path, get_path
 from k8scourse.kube.machinery.objects import Object
 
 _MAX_QUOTE_LENGTH = 120
 _METADATA_NOUNS = {"labels": "label", "annotations": "annotation"}
 
 
-def at_line(answer: Snapshot, file: str, line: int | None, cause: str = "") -> Diagnosis:
+def at_line(answer: AnswerState, file: str, line: int | None, text: str = "") -> Diagnosis:
     """Return a diagnosis that points to a line of a file."""
     lines = answer.files[file].splitlines()
     line = line and min(line, len(lines))
     quoted = lines[line - 1].strip()[:_MAX_QUOTE_LENGTH] if line else ""
-    return Diagnosis(cause, file=file, line=line or None, quoted=quoted)
+    return Diagnosis(text, file=file, line=line or None, quoted=quoted)
 
 
-def at_field(answer: Snapshot, source: SourceDocument, path: Path, cause: str = "") -> Diagnosis:
+def at_field(answer: AnswerState, source: SourceDocument, path: Path, text: str = "") -> Diagnosis:
     """Return a diagnosis that points to a field of a document, or to the closest one that the document has."""
     document = source.document
-    diagnosis = at_line(answer, source.file, document.positions.nearest(path).line if path else None, cause)
+    diagnosis = at_line(answer, source.file, document.positions.nearest(path).line if path else None, text)
     key = object_id(document.value) if is_object(document.value) else ""
     return replace(diagnosis, source=key, field=format_path(path))
 
 
-def at_command(command: CommandRecord | None, cause: str = "") -> Diagnosis:
+def at_command(command: CommandRecord | None, text: str = "") -> Diagnosis:
     """Return a diagnosis that points to a command of the learner, if there is one."""
-    return Diagnosis(cause, quoted=shorten(command.text.partition("\n")[0]) if command else "")
+    return Diagnosis(text, quoted=shorten(command.text.partition("\n")[0]) if command else "")
 
 
-def inspect_command(obj: Object, subject_kinds: Container[str]) -> str:
-    """Return the kubectl command that describes an object, or those of its dependents that a problem is about."""
-    namespace = get_path(obj, "metadata.namespace") or "default"
-    option = "" if namespace == "default" else f" -n {namespace}"
-    labels = get_path(obj, "spec.selector.matchLabels")
-    dependent = next((kind for kind in ("Pod", "ReplicaSet") if kind in subject_kinds), "")
-    if labels and dependent and obj["kind"] in WORKLOADS:
-        return f"kubectl describe {dependent.lower()}s -l {'='.join(next(iter(labels.items())))}{option}"
-    return f"kubectl describe {obj['kind'].lower()} {obj['metadata']['name']}{option}"
+def at_rule(answer: AnswerState, source: SourceDocument, path: Path) -> Diagnosis:
+    """Return a diagnosis that points to all lines of a block, and quotes none, because no single one is at fault."""
+    positions = source.document.positions
+    inner = [path, *(place for place, _ in all_fields(get_path(source.document.value, path), path))]
+    return replace(
+        at_field(answer, source, path), quoted="", last_line=max(positions.nearest(one).line for one in inner)
+    )
 
 
 def shorten(text: str, length: int = _MAX_QUOTE_LENGTH) -> str:
@@ -58,7 +55,8 @@ def shorten(text: str, length: int = _MAX_QUOTE_LENGTH) -> str:
 
 def sentence(text: str) -> str:
     """Return a text with a capital letter and a final period."""
-    return text and text[:1].upper() + text[1:] + ("" if text.endswith((".", "?", "…")) else ".")
+    capital = text[:1] if text.startswith("etcd") else text[:1].upper()
+    return text and capital + text[1:] + ("" if text.endswith((".", "?", "…")) else ".")
 
 
 def code(value: Any) -> str:
@@ -106,6 +104,6 @@ def setting(path: Path, value: Any) -> str:
     if noun := metadata_noun(path):
         return f"the {noun} {code(f'{path[-1]}={value}')}"
     if isinstance(path[-1], int):
-        return f"the entry {code(value)} of {section(path)}"
+        return f"the entry {code(value)} in {section(path)}"
     limit = _MAX_QUOTE_LENGTH / 2 if isinstance(value, dict) else _MAX_QUOTE_LENGTH
     return code(path[-1] if len(_flow(value)) > limit else {path[-1]: value})

@@ -1,28 +1,30 @@
 """The expectations `connections` and `permissions`: required ⊆ granted ⊆ permitted."""
 
-import shlex
-from collections.abc import Iterator, Mapping, Sequence
-from dataclasses import dataclass, replace
-from typing import Any
+from collections.abc import Iterator, Sequence
+from dataclasses import replace
 
 from k8scourse.analysis.access.bounds import PermissionDifference, Permissions, excess_permission, missing_permission
 from k8scourse.analysis.access.matches import source_role
 from k8scourse.analysis.access.special_verbs import all_rows
 from k8scourse.analysis.access.subjects import parse_subject
-from k8scourse.analysis.policies.bounds import PolicyComparison, TooComplexError, excess_connection
+from k8scourse.analysis.policies.bounds import ANOTHER_POD, PolicyComparison, TooComplexError, excess_connection
 from k8scourse.analysis.policies.references import client_policies, egress_policies, reference_policies
 from k8scourse.analysis.reasons.words import policies_phrase
 from k8scourse.checking.answer_cluster import AnswerBackend, answer_backend
+from k8scourse.checking.counterexamples import Counterexample, permission_witness
 from k8scourse.checking.keywords.doubts import doubt_about_connection
 from k8scourse.checking.objects import RBAC_KINDS
-from k8scourse.kube.machinery.fieldpath import Path
+from k8scourse.kube.apiserver.authorization.rules import rule_allows
+from k8scourse.kube.apiserver.request import RequestInfo
 from k8scourse.kube.networking.policies.network import ClusterNetwork
 from k8scourse.kube.networking.policies.policy_index import PolicyIndex
 from k8scourse.kube.networking.policies.rules import DIRECTIONS, EGRESS, INGRESS
 from k8scourse.kube.networking.policies.verdict import Connection, evaluate_connection
+from k8scourse.kube.networking.policy_denial import drop_reason
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, expectation
 from k8scourse.scenario.schemas import LABELS, MAPPING, TEXTS, choice, fields, list_of, matching
+from k8scourse.scenario.wording.commands import policy_command
 from k8scourse.scenario.wording.fields import Argument, ordinal
 from k8scourse.scenario.wording.network import describe_connection
 from k8scourse.scenario.wording.permissions import describe_request
@@ -44,28 +46,6 @@ _RULES = list_of({**_RULE, "dependentRequired": {"resources": ["apiGroups"], "ap
 _SUBJECT = matching("^(user .+|group .+|service account .+/.+)$")
 _GRANT = fields("subject", "cluster_role", subject=_SUBJECT, namespaces=TEXTS, rules=_RULES)
 _ROLES = {"egress": "source", "ingress": "destination"}
-
-
-@dataclass(frozen=True, slots=True)
-class Counterexample:
-    """A connection or request on which the answer and the task disagree, and the field that is responsible."""
-
-    expected: str
-    found: str
-    source: Mapping[str, Any] | None = None
-    """The stored object that is responsible, if known."""
-    path: Path = ()
-    observed: str = ""
-    """What is true instead of `expected`, and why, in a clause that stands alone."""
-    symptom: str = ""
-    """The same without the rule, port or resource, which the learner may have to find."""
-    command: str = ""
-    """A command that tries it, if there is one."""
-    doubt: str = ""
-    """Why the answer may be right all the same."""
-
-    def __str__(self) -> str:
-        return self.found
 
 
 @expectation(
@@ -96,15 +76,14 @@ def connections(context: ScenarioContext, argument: Argument) -> UnmetExpectatio
                 example = _excess_connection(network, permitted, extra, directions)
                 doubt = doubt_about_connection(network, extra)
                 example = replace(example, symptom="a connection that the goal forbids is still allowed", doubt=doubt)
+                doubted = UnmetExpectation(example, command=policy_command(example.source))
                 if not doubt:
-                    return UnmetExpectation(example)
-                doubted = UnmetExpectation(example)
+                    return doubted
         if "required" in argument:
             required = reference_policies(argument["required"])
             comparison = PolicyComparison(network, [network.book, required])
             if extra := comparison.first_extra(required, network.book, directions):
-                example = _missing_connection(network, extra, directions)
-                return UnmetExpectation(replace(example, symptom="a connection that the goal needs is blocked"))
+                return _missing_connection(network, extra, directions)
     except TooComplexError as error:
         return UnmetExpectation(Counterexample("policies with only the selectors that the task needs", str(error)))
     return doubted
@@ -122,23 +101,34 @@ def _excess_connection(
             policy = f"the {match.policy.kind} `{match.policy.name}`"
             rule = f"the {ordinal(int(match.rule.path[-1]))} {side.direction} rule of {policy}"
             path = (match.peer or match.port or match.rule).path
-            return Counterexample(expected, f"{rule} allows it", match.policy.source, path, f"{rule} allows {traffic}")
+            observed = f"{rule} allows {traffic}, which the goal forbids"
+            example = Counterexample(expected, f"{rule} allows it", match.policy.source, path, observed)
+            return replace(example, rule=match.rule.path, key=("allowed", side.direction))
     reasons = " and ".join(f"no policy isolates the {_ROLES[side.direction]} for {side.direction}" for side in sides)
     result = f"is allowed, because {reasons}" if reasons else "is allowed"
-    return Counterexample(expected, f"it {result}", observed=f"{traffic} {result}")
+    return Counterexample(expected, f"it {result}", observed=f"{traffic} {result}", key=("not isolated",))
 
 
-def _missing_connection(network: ClusterNetwork, connection: Connection, directions: Sequence[str]) -> Counterexample:
+def _missing_connection(network: ClusterNetwork, connection: Connection, directions: Sequence[str]) -> UnmetExpectation:
     traffic = describe_connection(connection, directions)
-    expected = f"{traffic} is allowed"
-    for side in network.evaluate(connection).denying_sides:
-        if side.direction in directions:
-            names = policies_phrase([policy.name for policy in side.policies])
-            role = _ROLES[side.direction]
-            result = f"is denied: the {role} is selected by {names}, and no rule allows this {side.direction}"
-            policy = side.policies[-1].source
-            return Counterexample(expected, f"it {result}", policy, ("spec", side.direction), f"{traffic} {result}")
-    return Counterexample(expected, "it is denied", observed=f"{traffic} is denied")
+    example = Counterexample(
+        f"{traffic} is allowed",
+        "it is denied",
+        observed=f"{traffic} is denied, although the goal needs it",
+        symptom="a connection that the goal needs is blocked",
+    )
+    side = next((side for side in network.evaluate(connection).denying_sides if side.direction in directions), None)
+    if side is None:
+        return UnmetExpectation(example)
+    names = policies_phrase([policy.name for policy in side.policies])
+    why = f"{_ROLES[side.direction]} is selected by {names}, and no rule allows this {side.direction}"
+    policy = side.policies[-1].source
+    example = replace(example, found=f"it is denied: the {why}", because=f"The {why}.", source=policy)
+    example = replace(example, path=("spec", side.direction), key=("denied", side.direction, connection.port))
+    # The words of a reason need names, which a Pod that may come later does not have.
+    exists = all(end.name not in ("", ANOTHER_POD) for end in (connection.source, connection.destination))
+    reason = drop_reason(side, connection, network.behaviour, "", connection.port) if exists else None
+    return UnmetExpectation(example, reason=reason, command=policy_command(policy if len(side.policies) == 1 else None))
 
 
 @expectation(
@@ -161,16 +151,27 @@ def permissions(context: ScenarioContext, argument: Argument) -> UnmetExpectatio
     found = found or missing_permission(policy, required, rows)
     if found is None:
         return None
-    return UnmetExpectation(replace(_permission_counterexample(backend, found, permitted), command=_can_i(found)))
+    if found.grant:
+        found = found._replace(request=_for_existing_object(backend, found, permitted))
+    example = _permission_counterexample(backend, found, permitted)
+    return permission_witness(backend.cluster, str(found.subject), found.subject.user, found.request, example)
 
 
-def _can_i(difference: PermissionDifference) -> str:
+def _for_existing_object(
+    backend: AnswerBackend, difference: PermissionDifference, permitted: Sequence[Permissions]
+) -> RequestInfo:
+    """Name an object that a request for any name would reach, and that the goal does not permit."""
     request = difference.request
-    user = difference.subject.user
-    target = f"{request.resource}.{request.group}".rstrip(".") + (f"/{request.name}" if request.name else "")
-    words = ["kubectl", "auth", "can-i", request.verb, target or request.path, f"--subresource={request.subresource}"]
-    words.append(f"--namespace={request.namespace}" if request.namespace else "--all-namespaces")
-    return shlex.join([*words, f"--as={user.name or 'someone'}", *(f"--as-group={group}" for group in user.groups)])
+    if request.name or not request.is_resource_request or request.verb in ("list", "create", "deletecollection"):
+        return request
+    rules = [rule for item in permitted if item.subject == difference.subject for rule in item.rules]
+    resource = f"{request.resource}.{request.group}".rstrip(".")
+    for obj in backend.cluster.view.informers.list(resource):
+        named = replace(request, name=obj["metadata"]["name"])
+        is_in_scope = obj["metadata"].get("namespace", "") == request.namespace
+        if is_in_scope and not any(rule_allows(rule, named) for rule in rules):
+            return named
+    return request
 
 
 def parse_permissions(backend: AnswerBackend, entries: Sequence[Argument]) -> Iterator[Permissions]:
@@ -191,30 +192,22 @@ def _permission_counterexample(
 ) -> Counterexample:
     subject, request, grant, index = difference
     if grant is None or grant.role is None:
-        observed = f"no rule allows the {subject} to {describe_request(request)}"
-        expected = f"the {subject} can {describe_request(request)}"
-        symptom = f"the {subject} is denied a request that the goal needs"
-        return Counterexample(expected, "no rule allows it", observed=observed, symptom=symptom)
+        return Counterexample(f"the {subject} can {describe_request(request)}", "no rule allows it")
     expected = f"the {subject} cannot {describe_request(request)}"
     binding = grant.binding
     role = grant.role
     before = backend.start.view.policy
     found = f"it is allowed by {grant.nameless_source}"
-    way = f"a {binding['kind']} of the {role['kind']} `{role['metadata']['name']}`"
-    if grant.subject["kind"] == "Group" and grant.subject["name"] != subject.name:
-        way += f" to the group `{grant.subject['name']}`"
-    observed = f"the {subject} can also {describe_request(request)}, through {way}"
-    symptom = f"the {subject} can do more than the goal allows"
     scopes = {item.namespace for item in permitted if item.subject == subject}
     if not any(binding is old for old in before.bindings):
         if not scopes:
             path = ("subjects", binding["subjects"].index(grant.subject))
-            return Counterexample(expected, found, binding, path, observed, symptom)
+            return Counterexample(expected, found, binding, path)
         if not scopes & {"", grant.namespace}:
             path = ("metadata", "namespace") if grant.namespace else ("kind",)
-            return Counterexample(expected, found, binding, path, observed, symptom)
+            return Counterexample(expected, found, binding, path)
     if any(role is old for old in (*before.roles.values(), *before.cluster_roles.values())):
-        return Counterexample(expected, found, binding, ("roleRef",), observed, symptom)
+        return Counterexample(expected, found, binding, ("roleRef",))
     source = source_role(backend.cluster.view.policy, role, grant.rules[index]) or role
     path = ("rules", source["rules"].index(grant.rules[index]))
-    return Counterexample(expected, found, source, path, observed, symptom)
+    return Counterexample(expected, found, source, path, rule=path)

@@ -7,11 +7,12 @@ from k8scourse.kube.machinery.cron import CronError, parse_schedule
 from k8scourse.kube.machinery.duration import format_duration, parse_duration
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.scenario.context import ScenarioContext
+from k8scourse.scenario.context import ScenarioContext, subject_of
 from k8scourse.scenario.failure_reasons import failure_reason
 from k8scourse.scenario.findings import ObjectMissing
 from k8scourse.scenario.keywords import UnmetExpectation, expectation
 from k8scourse.scenario.schemas import COUNT, FLAG, choice, fields, matching
+from k8scourse.scenario.wording.commands import get_command
 from k8scourse.scenario.wording.fields import Argument
 from k8scourse.scenario.wording.objects import title
 
@@ -40,7 +41,7 @@ def probe(context: ScenarioContext, argument: Argument) -> UnmetExpectation | No
     """
     workload = context.find(argument)
     if workload is None:
-        return UnmetExpectation(ObjectMissing(argument["kind"], argument["name"]))
+        return UnmetExpectation(ObjectMissing(argument["kind"], argument["name"]), subject_of(argument))
     name = f"{argument['type']}Probe"
     container = pod_spec(workload)["containers"][0]
     if name not in container:
@@ -49,7 +50,9 @@ def probe(context: ScenarioContext, argument: Argument) -> UnmetExpectation | No
     if (container, name) in blind_probes(cluster, workload):
         return UnmetExpectation(failure_reason("probe_blind", title=title(argument), probe=argument["type"]))
     if argument.get("succeeds") and not any(_passes(pod, container, name) for pod in pods_of(cluster, workload)):
-        return UnmetExpectation(failure_reason("probe_fails", title=title(argument), probe=argument["type"]))
+        return UnmetExpectation(
+            failure_reason("probe_fails", title=title(argument), probe=argument["type"]), subject_of(argument)
+        )
     delay = container[name].get("initialDelaySeconds", 0)
     if delay > argument.get("begins_within", delay):
         return UnmetExpectation(failure_reason("probe_late", probe=argument["type"], seconds=delay))
@@ -95,10 +98,10 @@ def all_ready(context: ScenarioContext, argument: Argument) -> UnmetExpectation 
     """The workload has Pods, and all are ready, whatever its `replicas`."""
     workload = context.find(argument)
     if workload is None:
-        return UnmetExpectation(ObjectMissing(argument["kind"], argument["name"]))
+        return UnmetExpectation(ObjectMissing(argument["kind"], argument["name"]), subject_of(argument))
     if pods_of(answer_backend(context).cluster, workload) and is_rolled_out(workload):
         return None
-    return UnmetExpectation(failure_reason("pods_not_ready", title=title(argument)))
+    return UnmetExpectation(failure_reason("pods_not_ready", title=title(argument)), subject_of(argument))
 
 
 @expectation(
@@ -117,7 +120,7 @@ def schedule(context: ScenarioContext, argument: Argument) -> UnmetExpectation |
     """No pause between two runs in a whole year is longer. `at_most_every` limits the shortest."""
     obj = context.find(argument)
     if obj is None:
-        return UnmetExpectation(ObjectMissing(argument["kind"], argument["name"]))
+        return UnmetExpectation(ObjectMissing(argument["kind"], argument["name"]), subject_of(argument))
     text = obj["spec"].get("schedule", "")
     try:
         times = pauses(parse_schedule(text), context.backend.now, obj["spec"].get("timeZone"))
@@ -127,9 +130,14 @@ def schedule(context: ScenarioContext, argument: Argument) -> UnmetExpectation |
         return UnmetExpectation(failure_reason("schedule_inactive", title=title(argument)))
     shortest, longest = times
     if longest > parse_duration(argument["at_least_every"]):
-        return UnmetExpectation(failure_reason("schedule_too_rare", schedule=text, pause=format_duration(longest)))
+        return UnmetExpectation(
+            failure_reason("schedule_too_rare", schedule=text, pause=format_duration(longest)), subject_of(argument)
+        )
     if shortest < parse_duration(argument.get("at_most_every", "0s")):
-        return UnmetExpectation(failure_reason("schedule_too_frequent", schedule=text, pause=format_duration(shortest)))
+        return UnmetExpectation(
+            failure_reason("schedule_too_frequent", schedule=text, pause=format_duration(shortest)),
+            subject_of(argument),
+        )
     return None
 
 
@@ -149,9 +157,9 @@ def kept(context: ScenarioContext, argument: Argument) -> UnmetExpectation | Non
         argument["kind"], namespace=argument.get("namespace", "default"), selector=argument["selector"]
     ):
         if obj["metadata"]["uid"] not in present:
-            return UnmetExpectation(
-                failure_reason("original_gone", title=title({**argument, "name": obj["metadata"]["name"]}))
-            )
+            original = {**argument, "name": obj["metadata"]["name"]}
+            gone = failure_reason("original_gone", title=title(original))
+            return UnmetExpectation(gone, subject_of(original), command=get_command(argument))
     return None
 
 

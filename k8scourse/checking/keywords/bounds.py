@@ -60,8 +60,15 @@ def intruder(context: ScenarioContext, argument: Argument) -> UnmetExpectation |
     for pod in pods:
         for container in pod["spec"]["containers"]:
             if found := next(_openings(cluster, pod, container, argument), None):
-                return UnmetExpectation(found)
+                command = _intrusion(found, pod, container)
+                return UnmetExpectation(found, command=command, shows="open")
     return None
+
+
+def _intrusion(found: FailureReason, pod: Object, container: Object) -> str:
+    """Return the command with which an intruder uses a shell, or "" for any other opening."""
+    place = f"{pod['metadata']['name']} -n {pod['metadata']['namespace']} -c {container['name']}"
+    return f"kubectl exec {place} -- {found.facts['shell']} -c 'echo open'" if "shell" in found.facts else ""
 
 
 def _openings(cluster: Cluster, pod: Object, container: Object, argument: Argument) -> Iterator[FailureReason]:

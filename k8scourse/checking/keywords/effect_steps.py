@@ -7,17 +7,18 @@ from typing import Any
 from k8scourse.checking.answer_cluster import answer_backend
 from k8scourse.checking.effects.commands import Unrunnable
 from k8scourse.checking.effects.design import Design
-from k8scourse.checking.effects.facts import Fact, Facts, facts_of, is_same_fact, meets_fact
+from k8scourse.checking.effects.facts import OUTCOMES, Fact, Facts, facts_of, is_same_fact, meets_fact
 from k8scourse.checking.effects.jobs import self_deleting_jobs
 from k8scourse.checking.keywords.doubts import doubt_about, hides_old_files
 from k8scourse.checking.objects import containers_of, is_gone, object_id, stored_objects
 from k8scourse.checking.wording.effects import describe_fact
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.scenario.context import ScenarioContext
+from k8scourse.scenario.context import ScenarioContext, subject_of
 from k8scourse.scenario.failure_reasons import FailureReason, failure_reason
 from k8scourse.scenario.findings import ObjectMissing
 from k8scourse.scenario.keywords import UnmetExpectation, expectation
 from k8scourse.scenario.schemas import COUNT, FLAG, MAPPING, TEXT, choice, fields, list_of
+from k8scourse.scenario.wording.commands import get_command
 from k8scourse.scenario.wording.fields import Argument
 from k8scourse.scenario.wording.objects import title
 
@@ -80,7 +81,7 @@ def effects(context: ScenarioContext, argument: Argument) -> UnmetExpectation | 
     list_of(fields("kind name has", "namespace container", has=MAPPING)),
     is_symptom=True,
     is_about_settings=True,
-    reasons={"not_begun": "nothing that the other goals ask for has been changed yet"},
+    reasons={"not_begun": "the settings that the other goals are about are still as they were at the start"},
 )
 def changed(context: ScenarioContext, entries: Sequence[Argument]) -> UnmetExpectation | None:
     """Passes once the learner has changed one of the listed `effects`, which describe the starting state."""
@@ -106,7 +107,11 @@ def _first_unmet(context: ScenarioContext, argument: Argument, meets: _Test) -> 
         return None
     doubts = [doubt_about(backend, argument, obj, *one) for one in unmet]
     effect = FoundEffect(*unmet[0], doubt=". ".join(doubts) if all(doubts) else "")
-    return UnmetExpectation(failure_reason("effect_differs", title=title(argument), effect=effect))
+    found = failure_reason("effect_differs", title=title(argument), effect=effect)
+    if effect.fact.aspect in OUTCOMES:
+        return UnmetExpectation(found, behind=[subject_of(argument)])
+    is_literal = isinstance(effect.value, str) and effect.value
+    return UnmetExpectation(found, command=get_command(argument, "yaml") if is_literal else "", shows=str(effect.value))
 
 
 def find_object(context: ScenarioContext, argument: Argument) -> Object | None:
@@ -132,8 +137,8 @@ def missing_object(context: ScenarioContext, argument: Argument) -> UnmetExpecta
         actual = obj["metadata"].get("namespace", wanted)
         if (obj["kind"], obj["metadata"]["name"]) == (kind, name) and actual != wanted:
             reason = failure_reason("object_elsewhere", title=f"{kind} `{name}`", wanted=wanted, actual=actual)
-            return UnmetExpectation(reason)
-    return UnmetExpectation(ObjectMissing(kind, name))
+            return UnmetExpectation(reason, command=f"kubectl get {kind.lower()} -A", shows=name)
+    return UnmetExpectation(ObjectMissing(kind, name), subject_of(argument))
 
 
 def _unmet(argument: Argument, facts: Facts, container: str, meets: _Test) -> Iterator[tuple[Fact, Any]]:

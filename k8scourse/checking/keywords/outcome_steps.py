@@ -5,6 +5,8 @@ from collections.abc import Iterator
 from contextlib import suppress
 from math import lcm
 
+from k8scourse.analysis.pod_names import workload_name
+from k8scourse.analysis.reasons.links import open_findings
 from k8scourse.api import Cluster
 from k8scourse.checking.answer_cluster import AnswerBackend, answer_backend, simulated
 from k8scourse.checking.behavior import failing_probes
@@ -20,6 +22,7 @@ from k8scourse.kube.kubelet.runtime import ContainerRuntime, all_containers
 from k8scourse.kube.machinery.duration import MINUTE
 from k8scourse.kube.machinery.fieldpath import get_path, remove_path
 from k8scourse.kube.machinery.objects import Object
+from k8scourse.kube.machinery.reasons import subject_of as object_subject
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.kube.machinery.timestamps import parse_time
 from k8scourse.kube.networking.request import OUTSIDE
@@ -28,6 +31,7 @@ from k8scourse.scenario.context import ScenarioContext, subject_of
 from k8scourse.scenario.failure_reasons import FailureReason, failure_reason
 from k8scourse.scenario.keywords import ROUTERS, UnmetExpectation, expectation
 from k8scourse.scenario.schemas import COUNT, FLAG, TEXTS, fields
+from k8scourse.scenario.wording.commands import visit_command
 from k8scourse.scenario.wording.fields import Argument
 from k8scourse.scenario.wording.objects import title
 
@@ -65,13 +69,24 @@ def works(context: ScenarioContext, argument: Argument) -> UnmetExpectation | No
     """
     if (obj := find_object(context, argument)) is None:
         return missing_object(context, argument)
-    found = next(_shortfalls(answer_backend(context), obj, argument), None)
-    return UnmetExpectation(found, subject_of(argument)) if found else None
+    backend = answer_backend(context)
+    cluster, run = latest_run(backend.cluster, obj)
+    found = next(_shortfalls(backend, cluster, run, argument), None)
+    if found is None:
+        return None
+    # The reasons of a CronJob's new run are only on the fork.
+    problem = next((one for pod in pods_of(cluster, run) for one in open_findings(cluster, object_subject(pod))), None)
+    reason = problem.chain[0] if problem and run is not obj else None
+    command = _log_command(argument) if found.code == "text_not_printed" and run is obj else ""
+    return UnmetExpectation(found, subject_of(argument), reason, command)
 
 
-def _shortfalls(backend: AnswerBackend, obj: Object, argument: Argument) -> Iterator[FailureReason]:
-    name = ("Job of the " if obj["kind"] == "CronJob" else "") + title(argument)
-    cluster, obj = latest_run(backend.cluster, obj)
+def _log_command(argument: Argument) -> str:
+    return f"kubectl logs {argument['kind'].lower()}/{argument['name']} -n {argument.get('namespace', 'default')}"
+
+
+def _shortfalls(backend: AnswerBackend, cluster: Cluster, obj: Object, argument: Argument) -> Iterator[FailureReason]:
+    name = ("Job of the " if argument["kind"] == "CronJob" else "") + title(argument)
     pods = pods_of(cluster, obj)
     yield from _state_shortfalls(cluster, obj, argument, name)
     for variable in _stale_variables(cluster, pods) if argument.get("restarted") else ():
@@ -220,7 +235,7 @@ def _lost_file(backend: AnswerBackend, obj: Object, path: str, name: str) -> Ite
     depends_on=ROUTERS,
     reasons={
         "request_unanswered": "a request for {target} reaches no Pod ({outcome})",
-        "request_misrouted": "a request for {target} reaches another Pod",
+        "request_misrouted": "a request for {target} reaches a Pod of `{pod}` instead",
         "request_status": "a request for {target} gets the status {status}",
         "request_other_page": "a request for {target} gets another page",
     },
@@ -235,22 +250,26 @@ def responds(context: ScenarioContext, argument: Argument) -> UnmetExpectation |
     own_port = re.fullmatch(r"\w+://POD:(\d+)", argument["url"])
     target = f"port {own_port[1]} of the Pod" if own_port else f"`{argument['url']}`"
     pods = _pods_behind(cluster, argument)
+    namespace = argument.get("namespace", "default")
+    workloads = [(kind, namespace, name) for kind, _, name in (one.partition("/") for one in argument["workloads"])]
     traces = requests_for(cluster, argument)
     if not traces:
-        return UnmetExpectation(failure_reason("request_unanswered", target=target, outcome="none is running"))
+        found = failure_reason("request_unanswered", target=target, outcome="none is running")
+        return UnmetExpectation(found, behind=workloads)
     for trace in simulated(traces) if "status" in argument else traces:
         if trace.server is None or trace.outcome != REACHED:
             outcome = f"status {trace.code}" if trace.code else trace.outcome
             found = failure_reason("request_unanswered", target=target, outcome=outcome)
         elif object_id(trace.server[0]) not in map(object_id, pods):
-            found = failure_reason("request_misrouted", target=target)
+            found = failure_reason("request_misrouted", target=target, pod=workload_name(trace.server[0]))
         elif trace.code != argument.get("status", trace.code):
             found = failure_reason("request_status", target=target, status=trace.code)
         elif not _is_right_page(reply_of(trace, cluster.view.servers).page, argument):
             found = failure_reason("request_other_page", target=target)
         else:
             continue
-        return UnmetExpectation(found, reason=trace.why)
+        command, shows = visit_command(trace.url, trace.code, is_external=bool(argument.get("external")))
+        return UnmetExpectation(found, reason=trace.why, command=command, shows=shows, behind=workloads)
     return None
 
 

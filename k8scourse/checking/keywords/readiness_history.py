@@ -28,23 +28,27 @@ from k8scourse.scenario.wording.fields import Argument
 def ready_pods(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     """The number of ready Pods was `at_least` and `at_most` this at every moment since the answer began."""
     selector = parse_selector(argument["selector"])
-    for count in _ready_counts(answer_backend(context), argument.get("namespace", "default"), selector):
+    backend = answer_backend(context)
+    for count, revision in _ready_counts(backend, argument.get("namespace", "default"), selector):
         if not argument.get("at_least", 0) <= count <= argument.get("at_most", count):
-            return UnmetExpectation(failure_reason("ready_pods_out_of_bounds", count=count))
+            reason = backend.cluster.view.reason_of(revision) if revision else None
+            # A controller's count of its Pods would only repeat the number.
+            reason = reason if reason and reason.subject[0] == "Pod" else None
+            return UnmetExpectation(failure_reason("ready_pods_out_of_bounds", count=count), reason=reason)
     return None
 
 
-def _ready_counts(backend: AnswerBackend, namespace: str, selector: Selector) -> Iterator[int]:
-    """Yield the number of matching ready Pods at the start of the answer and after every change."""
+def _ready_counts(backend: AnswerBackend, namespace: str, selector: Selector) -> Iterator[tuple[int, int]]:
+    """Yield the number of matching ready Pods at the start of the answer, and after every change with its revision."""
     prefix = f"{key_prefix('pods')}{namespace}/"
     ready = {key for key, record in backend.start.view.store.range(prefix) if _counts(record.value, selector)}
-    yield len(ready)
+    yield len(ready), 0
     for change in backend.cluster.view.store.changes(backend.start.revision):
         if change.key.startswith(prefix) and change.record is not None and _counts(change.record.value, selector):
             ready.add(change.key)
         else:
             ready.discard(change.key)
-        yield len(ready)
+        yield len(ready), change.revision
 
 
 def _counts(pod: Object, selector: Selector) -> bool:

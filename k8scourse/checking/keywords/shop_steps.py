@@ -1,24 +1,36 @@
 """The keywords that check what the photo shop's customers get, and what it has stored."""
 
 import re
+import shlex
 from http import HTTPStatus
 
+from k8scourse.analysis.manifests.lineage import pod_templates
+from k8scourse.api import Cluster
 from k8scourse.checking.answer_cluster import Moment, answer_backend, send_order, simulated
+from k8scourse.checking.objects import is_gone
 from k8scourse.checking.pod_time import HOUR_SECONDS, PodMeter
 from k8scourse.checking.rules.images import added_files
+from k8scourse.cluster.visitors import Visit
 from k8scourse.kube.apiserver.storage import object_key
+from k8scourse.kube.component_helpers.project_images import running_pods
+from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.machinery.fieldpath import get_path
+from k8scourse.kube.machinery.reasons import subject_of
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.storage.well_known import CLAIMS, CLASSES, VOLUMES
 from k8scourse.scenario.context import ScenarioContext
-from k8scourse.scenario.failure_reasons import failure_reason
+from k8scourse.scenario.failure_reasons import FailureReason, failure_reason
 from k8scourse.scenario.keywords import KEYWORDS, UnmetExpectation, action, expectation
 from k8scourse.scenario.response import ActionResponse
 from k8scourse.scenario.schemas import COUNT, MAPPING, POSITIVE, TEXT, TEXTS, fields, list_of
+from k8scourse.scenario.wording.commands import curl_command, visit_command
 from k8scourse.scenario.wording.fields import Argument
+from k8scourse.shop.photo_shop.orders import PRINTED, WAITING
+from k8scourse.simulation.journal import Subject
 from k8scourse.views.live.shop import count_orders
 from k8scourse.views.live.storage import stores_of
 
+_LOGGED = 'A worker logs "{log}".'
 _PICTURE = re.compile(r"<img alt=")
 
 
@@ -87,12 +99,49 @@ def gallery(context: ScenarioContext, count: int) -> UnmetExpectation | None:
     visits = simulated(cluster.view.visits(cluster.now))
     codes = [visit.code for visit in visits]
     if not codes or not all(code and code < HTTPStatus.BAD_REQUEST for code in codes):
-        reason = next((visit.why for visit in visits if visit.why), None)
-        return UnmetExpectation(failure_reason("gallery_fails"), reason=reason)
+        failed = next((visit for visit in visits if not visit.is_answered), Visit(""))
+        return failed_visit(cluster, failure_reason("gallery_fails"), failed)
     if any(code and code >= HTTPStatus.MULTIPLE_CHOICES for code in codes):
-        return UnmetExpectation(failure_reason("gallery_redirects"))
+        return failed_visit(cluster, failure_reason("gallery_redirects"), max(visits, key=lambda one: one.code or 0))
     seen = min(len(_PICTURE.findall(visit.page)) for visit in visits)
-    return UnmetExpectation(failure_reason("pictures_missing", seen=seen, expected=count)) if seen < count else None
+    if seen >= count:
+        return None
+    found = failure_reason("pictures_missing", seen=seen, expected=count)
+    command = _page_command(cluster, "| grep -o '<img alt=' | wc -l")
+    return UnmetExpectation(found, command=command, shows=str(seen), behind=_parts(cluster, "albums"))
+
+
+def failed_visit(cluster: Cluster, found: FailureReason, visit: Visit) -> UnmetExpectation:
+    """Return the witness for a visitor who gets the wrong status, or none."""
+    if cluster.view.visitors is None:
+        return UnmetExpectation(found)
+    config = cluster.view.visitors.config
+    command, shows = visit_command(config.url, visit.code, is_external=bool(config.source))
+    return UnmetExpectation(found, reason=visit.why, command=command, shows=shows)
+
+
+def _page_command(cluster: Cluster, pipe: str) -> str:
+    config = cluster.view.visitors.config if cluster.view.visitors else None
+    return curl_command(f"{config.url} {pipe}", is_external=bool(config.source)) if config else ""
+
+
+def _parts(cluster: Cluster, *apps: str) -> list[Subject]:
+    """Return the workloads of some parts of the shop."""
+    return [subject_of(obj) for app in apps for obj, labels in pod_templates(cluster) if labels.get("app") == app]
+
+
+def _orders_witness(cluster: Cluster, code: str, key: str, count: int, **facts: int) -> UnmetExpectation:
+    """Return the witness for the length of a list in Redis, with what keeps a worker from taking the next order."""
+    pods = cluster.view.informers.list("pods")
+    command = ""
+    for pod in running_pods(pods, "redis"):
+        command = f"kubectl exec {pod['metadata']['name']} -n {pod['metadata']['namespace']} -- redis-cli llen {key}"
+    processes = cluster.view.component(Kubelet).tools.processes
+    targets = [processes.running(pod, one) for pod in pods if not is_gone(pod) for one in pod["spec"]["containers"]]
+    obstacles = (processes.applications.obstacle_of(target) for target in targets if target)
+    reason, log = next(filter(any, obstacles), (None, ""))
+    found = failure_reason(code, count=count, log="" if reason else log, **facts)
+    return UnmetExpectation(found, None, reason, command, f"{count}", _parts(cluster, "worker", "redis"))
 
 
 @expectation(
@@ -117,11 +166,12 @@ def page(context: ScenarioContext, argument: Argument) -> UnmetExpectation | Non
     visits = simulated(cluster.view.visits(cluster.now))
     for code in [visit.code for visit in visits] or [None]:
         if code not in statuses:
-            reason = next((visit.why for visit in visits if visit.code == code), None)
             found = failure_reason("page_status", status=code) if code else failure_reason("page_unanswered")
-            return UnmetExpectation(found, reason=reason)
+            return failed_visit(cluster, found, next((visit for visit in visits if visit.code == code), Visit("")))
     if not all(text in visit.page for visit in visits):
-        return UnmetExpectation(failure_reason("page_lacks_text", text=text))
+        command = _page_command(cluster, f"| grep -c -F {shlex.quote(text)}")
+        found = failure_reason("page_lacks_text", text=text)
+        return UnmetExpectation(found, command=command, shows="0", behind=_parts(cluster, "web"))
     return None
 
 
@@ -131,22 +181,36 @@ def page(context: ScenarioContext, argument: Argument) -> UnmetExpectation | Non
     POSITIVE,
     is_symptom=True,
     visits_shop=True,
-    reasons={"orders_unprinted": "{printed} of {ordered:count order} were printed"},
+    reasons={
+        "orders_unprinted": [
+            "Redis has a record of {count:count printed order}, but the goal needs {ordered}.",
+            _LOGGED,
+        ]
+    },
 )
 def printed(context: ScenarioContext, count: int) -> UnmetExpectation | None:
     """Redis has recorded at least five orders as printed."""
     cluster = answer_backend(context).cluster
     found = count_orders(cluster).printed
-    return UnmetExpectation(failure_reason("orders_unprinted", printed=found, ordered=count)) if found < count else None
+    if found >= count:
+        return None
+    return _orders_witness(cluster, "orders_unprinted", PRINTED, found, ordered=count)
 
 
 @expectation(
-    "waiting", "0", COUNT, is_symptom=True, reasons={"orders_waiting": "the queue still has {waiting:count order}"}
+    "waiting",
+    "0",
+    COUNT,
+    is_symptom=True,
+    reasons={"orders_waiting": ["the queue still has {count:count order}.", _LOGGED]},
 )
 def waiting(context: ScenarioContext, limit: int) -> UnmetExpectation | None:
     """No more orders wait in Redis."""
-    found = count_orders(answer_backend(context).cluster).waiting
-    return UnmetExpectation(failure_reason("orders_waiting", waiting=found)) if found > limit else None
+    cluster = answer_backend(context).cluster
+    found = count_orders(cluster).waiting
+    if found <= limit:
+        return None
+    return _orders_witness(cluster, "orders_waiting", WAITING, found)
 
 
 @expectation(
@@ -172,7 +236,9 @@ def worker_minutes(context: ScenarioContext, limit: int) -> UnmetExpectation | N
     show(context, f"The hour is over, and the workers have used **{pluralize(minutes, 'minute')}**.")
     if minutes <= limit:
         return None
-    return UnmetExpectation(failure_reason("workers_cost", workers=meter.most, minutes=minutes))
+    return UnmetExpectation(
+        failure_reason("workers_cost", workers=meter.most, minutes=minutes), behind=_parts(cluster, "worker")
+    )
 
 
 @expectation(
@@ -188,7 +254,7 @@ def on_volume(context: ScenarioContext, counts: Argument) -> UnmetExpectation | 
         has_all = all(getattr(holdings, name) >= count for name, count in counts.items())
         if has_all and owner["kind"] == "PersistentVolume":
             return None
-    return UnmetExpectation(failure_reason("not_on_volume", holdings=tuple(counts)))
+    return UnmetExpectation(failure_reason("not_on_volume", holdings=tuple(counts)), command="kubectl get pv")
 
 
 @expectation(
@@ -212,7 +278,7 @@ def not_in_layers(context: ScenarioContext, text: str) -> UnmetExpectation | Non
         builds += [backend.image_builder.find_build(image) for image in images if given.find_build(image) is None]
     for build in list(filter(None, builds)) or filter(None, [backend.image_builder.last]):
         if any(text in (file.content or "") for file in added_files(build)):
-            return UnmetExpectation(failure_reason("text_in_layer"))
+            return UnmetExpectation(failure_reason("text_in_layer"), command=f"docker history {build.tag}")
     return None
 
 
@@ -234,7 +300,10 @@ def provisioned(context: ScenarioContext, argument: Argument) -> UnmetExpectatio
     claim = view.informers.get(CLAIMS, name, argument.get("namespace", "default"))
     record = view.store.get(object_key(VOLUMES, "", get_path(claim, "spec.volumeName") or ""))
     if record is None:
-        return UnmetExpectation(failure_reason("claim_unbound", claim=name))
+        return UnmetExpectation(
+            failure_reason("claim_unbound", claim=name),
+            ("PersistentVolumeClaim", argument.get("namespace", "default"), name),
+        )
     class_key = object_key(CLASSES, "", record.value["spec"].get("storageClassName", ""))
     storage_class = view.store.at(max(record.create_revision, view.store.oldest)).get(class_key)
     if storage_class is None:

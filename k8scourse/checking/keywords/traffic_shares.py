@@ -15,6 +15,7 @@ from k8scourse.scenario.failure_reasons import failure_reason
 from k8scourse.scenario.keywords import ROUTERS, UnmetExpectation, expectation
 from k8scourse.scenario.schemas import COUNT, LABELS, fields
 from k8scourse.scenario.wording import network
+from k8scourse.scenario.wording.commands import visit_command
 from k8scourse.scenario.wording.fields import Argument
 
 
@@ -48,9 +49,13 @@ def traffic(context: ScenarioContext, argument: Argument) -> UnmetExpectation | 
     counts = Counter(map(_outcome, traces))
     outcomes = "; ".join(f"{count} {outcome}" for outcome, count in counts.most_common(3))
     reasons = (trace.why for trace in traces if trace.why and trace.code != argument.get("status"))
-    return UnmetExpectation(
-        failure_reason("traffic_differs", url=probe.url, outcomes=outcomes), reason=next(reasons, None)
+    found = failure_reason("traffic_differs", url=probe.url, outcomes=outcomes)
+    # One request cannot show a share, or which Pod has answered.
+    is_plain = (
+        not (probe.gateway or probe.headers) and len(counts) == 1 and traces[0].code != argument.get("status", 200)
     )
+    command, shows = visit_command(probe.url, traces[0].code, is_external=True) if is_plain else ("", "")
+    return UnmetExpectation(found, reason=next(reasons, None), command=command, shows=shows)
 
 
 def _broken_link(cluster: Cluster, probe: Probe, trace: RequestTrace) -> UnmetExpectation | None:

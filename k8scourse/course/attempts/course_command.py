@@ -114,9 +114,8 @@ def describe_check(session: TaskSession, result: TaskResult, *, shows_details: b
     for goal in goals_of(session.instance, result, has_feedback=True):
         note = " (not checked yet)" if goal.verdict == "waiting" else ""
         lines += [f"{_MARKS[goal.verdict]} {goal.text}{note}", *(f"      {line}" for line in goal.feedback)]
-        lines += [f"      {line}" for line in str(goal.diagnosis or "").splitlines()]
-        if goal.diagnosis and shows_details:
-            lines += [f"      {line}" for line in goal.diagnosis.details]
+        for part in goal.diagnosis.parts(has_details=shows_details) if goal.diagnosis else ():
+            lines += [f"      {line}" for line in str(part).splitlines()]
         if goal.diagnosis and goal.diagnosis.fix and offers_fix:
             lines.append("      `course fix` shows the fix.")
     for violation in session.violations:

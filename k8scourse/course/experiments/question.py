@@ -11,9 +11,9 @@ from k8scourse.analysis.reasons.links import Finding, follow, open_findings, roo
 from k8scourse.analysis.reasons.words import Severity, as_sentence, word
 from k8scourse.api import Cluster
 from k8scourse.checking.answer_cluster import AnswerBackend, Moment
-from k8scourse.checking.diagnosis.snapshot import expectation_of
+from k8scourse.checking.counterexamples import Counterexample
+from k8scourse.checking.diagnosis.case import expectation_of
 from k8scourse.checking.goal_runner import GoalRunner
-from k8scourse.checking.keywords.access_bounds import Counterexample
 from k8scourse.checking.recording import RecordedTest, record_test
 from k8scourse.checking.starting_state import BrokenTaskError, run_steps
 from k8scourse.checking.undecided import undecided_problem
@@ -107,7 +107,7 @@ class ExperimentQuestion:
                 return stated.text
         found = test.failed_step.found
         if isinstance(found, Counterexample):
-            return as_sentence(found.observed or found.found)
+            return f"{as_sentence(found.observed or found.found)} {found.because}".strip()
         observed = describe_observation(found, expectation_of(test.failed_step))
         cause = _recorded_cause(runner, test.end.cluster, test.failed_step)
         return cause or self.goal.feedback or as_sentence(observed or test.failure.found)
@@ -134,9 +134,9 @@ def _demonstration(test: RecordedTest) -> list[Moment]:
     """Return the moment in which the test's counterexample is tried. The event is only one example, and may pass."""
     found = test.failed_step and test.failed_step.found
     visitors = test.end.cluster.view.visitors
-    if isinstance(found, Counterexample) and found.command:
+    if isinstance(found, Counterexample) and test.failed_step and test.failed_step.shows:
         backend = test.end.fork()
-        backend.shell(found.command)
+        backend.shell(test.failed_step.command)
     elif isinstance(found, FailureReason) and "address" in found.facts and visitors:
         backend = test.end.fork()
         backend.cluster.control.set_visitors(replace(visitors.config, source=f"{OUTSIDE}/{found.facts['address']}"))

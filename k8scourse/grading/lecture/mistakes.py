@@ -11,9 +11,9 @@ from typing import Literal, NamedTuple
 
 from k8scourse.authoring.misconceptions import Match, known_result, misconceptions_of
 from k8scourse.checking.checker import explainer_of
+from k8scourse.checking.counterexamples import Counterexample
+from k8scourse.checking.diagnosis.case import Case
 from k8scourse.checking.diagnosis.mistakes import LocatedMistake
-from k8scourse.checking.diagnosis.snapshot import Case
-from k8scourse.checking.keywords.access_bounds import Counterexample
 from k8scourse.checking.replay import Replay
 from k8scourse.checking.result import Diagnosis, Evaluation, GoalResult, Grouping, ResultCache, TaskResult
 from k8scourse.checking.task_session import TaskSession

@@ -5,9 +5,9 @@ from dataclasses import replace
 from typing import cast
 
 from k8scourse.api import Cluster
-from k8scourse.checking.diagnosis.snapshot import Case
+from k8scourse.checking.counterexamples import Counterexample
+from k8scourse.checking.diagnosis.case import Case
 from k8scourse.checking.diagnosis.symptoms import without_variant
-from k8scourse.checking.keywords.access_bounds import Counterexample
 from k8scourse.checking.recording import record_test
 from k8scourse.cluster.config import VisitorsConfig
 from k8scourse.grading.lecture.mistakes import WorkState, counterexample_of

@@ -159,7 +159,9 @@ def _output(goal: Mapping[str, Any]) -> str:
         return "no answer" if goal["verdict"] == "unanswered" else "not evaluated until the goals above pass"
     if goal["verdict"] == "failed" and goal["diagnosis"]:
         decision = goal["message"] if "is_accepted" in goal else ""
-        return printable("\n".join(filter(None, [str(Diagnosis(**goal["diagnosis"])), goal["repaired"], decision])))
+        return printable(
+            "\n".join(filter(None, [str(Diagnosis.from_dict(goal["diagnosis"])), goal["repaired"], decision]))
+        )
     where = f"line {goal['line']}: {goal['quoted']}" if goal["line"] is not None else ""
     found = goal["found"] and f"{goal['labels'][1].capitalize()}: {goal['found']}"
     return printable("\n".join(filter(None, (goal["message"], where, found, goal["why"]))))

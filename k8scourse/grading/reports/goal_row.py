@@ -3,7 +3,7 @@
 from collections.abc import Mapping
 from typing import Any
 
-from k8scourse.checking.feedback import format_location
+from k8scourse.checking.feedback import diagnosis_html, format_location
 from k8scourse.checking.result import Diagnosis
 from k8scourse.grading.html import Html, element, prose
 
@@ -36,7 +36,7 @@ def _format_location(item: Mapping[str, Any]) -> str:
 def goal_row(goal: Mapping[str, Any], has_id: bool = False) -> Html:
     """Render a goal as a table row. One that *has_id* is for the instructor, who also gets the test's raw values."""
     verdict = "partial" if goal["verdict"] == "failed" and goal["earned"] else goal["verdict"]
-    diagnosis = Diagnosis(**goal["diagnosis"]) if goal["diagnosis"] and goal["verdict"] == "failed" else None
+    diagnosis = Diagnosis.from_dict(goal["diagnosis"]) if goal["diagnosis"] and goal["verdict"] == "failed" else None
     # A diagnosis stands in for the message, unless that tells what the instructor has decided about a repair.
     has_message = goal["verdict"] in ("passed", "failed") and (not diagnosis or "is_accepted" in goal)
     message = goal["message"] if has_message else ""
@@ -50,7 +50,7 @@ def goal_row(goal: Mapping[str, Any], has_id: bool = False) -> Html:
     )
     text = goal["text"]
     name = element("code", goal["id"], class_="facts") if has_id or not text else None
-    details = _diagnosis(diagnosis) if diagnosis else []
+    details: list[Html | None] = [*diagnosis_html(diagnosis)] if diagnosis else []
     if goal["verdict"] == "failed":
         details.append(_failure_details(goal, has_values=has_id or not diagnosis))
     advice = [element("p", prose(line)) for line in message.splitlines() if message != text]
@@ -62,18 +62,13 @@ def goal_row(goal: Mapping[str, Any], has_id: bool = False) -> Html:
     )
 
 
-def _diagnosis(diagnosis: Diagnosis) -> list[Html | None]:
-    place = diagnosis.place and f"{diagnosis.place}: `{diagnosis.quoted}`"
-    return [element("p", prose(text)) for text in (diagnosis.summary, diagnosis.lesson, place) if text]
-
-
 def _failure_details(goal: Mapping[str, Any], *, has_values: bool) -> Html | None:
     shown = [("Repaired", goal.get("repaired"))]
     if has_values:
         labels = [label.capitalize() for label in goal.get("labels", ("expected", "found"))]
         shown.append(("Location", "" if goal["diagnosis"] else _format_location(goal)))
         shown += zip(labels, (goal["expected"], goal["found"]), strict=True)
-        shown += [("Why", goal.get("why")), ("Misconception", goal.get("misconception"))]
+        shown.append(("Why", "" if goal["diagnosis"] else goal.get("why")))
     terms = [[element("dt", label), element("dd", _render_text(text.rstrip()))] for label, text in shown if text]
     return element("dl", terms) if terms else None
 

@@ -221,9 +221,9 @@ def first_reason(result: Mapping[str, Any]) -> str:
         return "the answer is empty"
     for goal in result["goals"]:
         if goal["verdict"] == "failed" and goal.get("diagnosis"):
-            diagnosis = Diagnosis(**goal["diagnosis"])
+            diagnosis = Diagnosis.from_dict(goal["diagnosis"])
             place = _format_location({"part": "", "line": diagnosis.line})
-            return f"{goal['id']}{place}: {_single_line(diagnosis.summary)}"
+            return f"{goal['id']}{place}: {_single_line(diagnosis.observed)}"
         if goal["verdict"] == "failed":
             return f"{goal['id']}{_format_location(goal)}: {_single_line(goal['message'] or goal['found'])}"
         if goal["verdict"] == "unanswered":

@@ -15,6 +15,7 @@ from k8scourse.kube.machinery.objects import Object, ObjectKey, key_of
 from k8scourse.kube.machinery.reasons import Code, reason_for
 from k8scourse.kube.shell.commands import ProcessExit
 from k8scourse.kube.shell.machine import SECOND
+from k8scourse.simulation.journal import Reason
 
 if TYPE_CHECKING:
     from k8scourse.kube.kubelet.processes import Processes
@@ -195,6 +196,16 @@ class Applications:
             self._engine.call_at(state.works_until, "kubelet", "work", *_timer_arguments(target))
         else:
             self.idle_workers += (_timer_arguments(target),)
+
+    def obstacle_of(self, target: Target) -> tuple[Reason | None, str]:
+        """Return why a worker's next request for an item would fail, and what it would log. This changes nothing."""
+        launch = target[3].launch
+        if not isinstance(launch, Launch) or launch.worker is None:
+            return None, ""
+        host = ContainerHost(self._processes, target, [])
+        item, _ = launch.worker.take(host)
+        lines = [effect.text.strip() for effect in host.effects if not effect.path and item is None]
+        return host.failure, "".join(lines[:1])
 
     def wake_workers(self) -> None:
         """Give the idle workers a turn, because files or the network have changed."""

@@ -83,6 +83,8 @@ class PodNetwork:
         """Why the result of a request so far was unknown."""
         self.logged_requests: list[ObservedResponse] = []
         """The requests so far that went to a server with an access log."""
+        self.latest: ObservedResponse | None = None
+        """The latest request, if responses are not recorded."""
 
     def ask(self, url: str, at: int) -> NetworkReply:
         """Return the response that applied at time *at*, sending and recording the request if it is new."""
@@ -97,6 +99,7 @@ class PodNetwork:
         else:
             reply = self.reply(url, self.exec_requests[url])
             self.exec_requests[url] += 1
+            self.latest = ObservedResponse(url, at, reply)
         self.unknown = self.unknown or reply.unknown
         if reply.served_by is not None or reply.effects:
             self.logged_requests.append(ObservedResponse(url, at, reply))

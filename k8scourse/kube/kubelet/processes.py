@@ -1022,6 +1022,8 @@ class Processes:
                 state.exec_requests = network.exec_requests
             for request in network.logged_requests:
                 self.deliver(request.url, request.reply, runtime.ip)
+            if for_client and network.latest:
+                self.last_request = ClientRequest(runtime.ip, network.latest.url, network.latest.reply)
             self.persist(pod, container, runtime, state, machine.files, after)
         return found
 

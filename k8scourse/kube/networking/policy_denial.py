@@ -4,12 +4,14 @@ from collections import defaultdict
 from collections.abc import Mapping
 from typing import Any, NamedTuple
 
+from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.networking.policies import mismatches as causes
 from k8scourse.kube.networking.policies.behavior import PluginBehavior
 from k8scourse.kube.networking.policies.messages import describe_side
 from k8scourse.kube.networking.policies.mismatches import Mismatch, mismatches
 from k8scourse.kube.networking.policies.rules import EGRESS, Ports
 from k8scourse.kube.networking.policies.verdict import NO_RULE, Connection, DirectionVerdict, RuleMatch
+from k8scourse.simulation.journal import Reason
 
 _FACT_OF_CAUSE = {
     causes.NAMESPACE: "own_namespace",
@@ -26,6 +28,15 @@ class Denial(NamedTuple):
 
     text: str
     facts: Mapping[str, Any]
+
+
+def drop_reason(
+    side: DirectionVerdict, connection: Connection, behavior: PluginBehavior, name: str, port: int
+) -> Reason:
+    """Return the reason of a request for *name* and *port*, which leads to a *connection* that policies deny."""
+    facts = denial_facts(side, connection, behavior)
+    is_service_port = port != connection.port and facts["open_ports"] == (str(port),)
+    return Reason(Code.POLICY_DROPS, ("", "", name), {**facts, "is_service_port": is_service_port})
 
 
 def denial_facts(side: DirectionVerdict, connection: Connection, behavior: PluginBehavior) -> dict[str, Any]:

@@ -1,5 +1,6 @@
 """Describes expected and actual results in English, so that learners need not know the scenario notation."""
 
+import re
 from collections.abc import Mapping
 from http import HTTPStatus
 
@@ -130,9 +131,24 @@ def describe_observation(found: object, expected: FailedExpectation) -> str:
         case ConnectionResult():
             return network.describe_attempt(argument, found)
         case AccessReviewResult():
-            decision = found if found.allowed or found.reason else "denied"
-            return f"the request of `{argument['user']}`{permissions.request_clause(argument)} is {decision}"
+            return permissions.can_i({**argument, "allowed": found.allowed}, is_fact=True) or str(found)
     return _observed_state(found, expected)
+
+
+def describe_wanted(found: object, expected: FailedExpectation, known: str | None) -> str:
+    """Return a clause with the wanted number or value, if the text *known* has it or is None."""
+    argument = expected.argument
+    if "equals" not in argument or not isinstance(found, ObjectCount | FieldValue):
+        return ""
+    wanted = argument["equals"]
+    is_known = known is None or re.search(rf"(?i)(?<![\w-]){re.escape(str(wanted))}(?![\w-])", known)
+    if isinstance(found, FieldValue):
+        return f", but the goal needs {plain(wanted)}" if is_known and isinstance(wanted, str | int) else ""
+    if argument["kind"] == "EndpointSlice":
+        return ""
+    if is_known or not wanted:
+        return f", but the goal needs {wanted or 'none'}"
+    return f", but the goal needs {'more' if len(found.matching) < wanted else 'fewer'}"
 
 
 def _observed_count(found: ObjectCount, argument: Argument) -> str:
@@ -153,8 +169,9 @@ def _observed_state(found: object, expected: FailedExpectation) -> str:
         case "watched", Observed(value=[]):
             return "a client's watch stays open, and receives nothing"
         case "can_request", ActionResponse(code=int(code)) if argument["allowed"] or code < HTTPStatus.BAD_REQUEST:
-            outcome = permissions.can_request({**argument, "allowed": not argument["allowed"]}) or ""
-            return outcome.replace(" must not ", " may not ", 1)
+            return permissions.can_request({**argument, "allowed": not argument["allowed"]}, is_fact=True) or ""
+        case "replicas", Observed(value=list() as steps):
+            return f"the {objects.title(argument)} was scaled in these steps: {', '.join(map(str, steps))}"
         case "raft.same_log", Observed() as observed:
             return _describe_observed(observed, expected.word)
         case word, Observed() as observed if description := describe_expected(expected):

@@ -42,7 +42,9 @@ def describe_result(found: ConnectionResult) -> str:
 def describe_attempt(argument: Argument, found: ConnectionResult) -> str:
     """Describe the connection that an expectation has tried, with its result."""
     attempt = found.allowed is not None and connect({**argument, "allowed": found.allowed})
-    return f"the Pod {attempt} ({describe_result(found)})" if attempt else describe_result(found)
+    if not attempt:
+        return describe_result(found)
+    return f"the Pod {attempt}" if found.reason else f"the Pod {attempt} ({describe_result(found)})"
 
 
 def describe_connection(connection: Connection, directions: Sequence[str]) -> str:

@@ -86,7 +86,8 @@ def describe_count(found: ObjectCount, argument: Argument, *, is_alone: bool) ->
     noun = f"matching {kind}" if found.others or "selector" in argument else kind
     short = f"there is 1 {noun}" if number == 1 else f"there are {number or 'no'} {plural_kind(noun)}"
     sentence = (count({**argument, "equals": number}) if is_alone else "") or short
-    are_generated = is_alone and all("generateName" in obj["metadata"] for obj in found.matching)
+    is_provisioned = kind == "PersistentVolume" and all(name.startswith("pvc-") for name in found.names)
+    are_generated = is_alone and (is_provisioned or all("generateName" in obj["metadata"] for obj in found.matching))
     sentence += f": {listed([plain(name) for name in found.names])}" if number and not are_generated else ""
     if number >= argument.get("equals", 0) or not found.others or is_alone:
         return sentence

@@ -3,7 +3,7 @@
 import re
 
 from k8scourse.kube.apiserver.request import Request, RequestInfo, read_url
-from k8scourse.scenario.findings import AccessReviewResult, FailedExpectation
+from k8scourse.scenario.findings import AccessReviewResult
 from k8scourse.scenario.wording.fields import Argument, plain
 
 _SERVICE_ACCOUNT = re.compile(r"system:serviceaccount:([^:]+):([^:]+)")
@@ -14,7 +14,7 @@ _CAN_I_KEYS = {"user", "groups", "verb", "api_group", "resource", "subresource",
 _CAN_REQUEST_KEYS = {"user", "groups", "method", "url", "allowed"}
 
 
-def can_i(argument: Argument) -> str | None:
+def can_i(argument: Argument, *, is_fact: bool = False) -> str | None:
     """Describe an access review, such as `kim, a member of search, must not list secrets in gamma`."""
     if not argument.keys() <= _CAN_I_KEYS:
         return None
@@ -23,32 +23,15 @@ def can_i(argument: Argument) -> str | None:
         if "url" in argument
         else f"{_resource(argument)}{_namespace_suffix(argument) or ' cluster-wide'}"
     )
-    return f"{_describe_subject(argument)} {_modal_verb(argument)} {argument['verb']} {what}"
+    return f"{_describe_subject(argument)} {_modal_verb(argument, is_fact=is_fact)} {argument['verb']} {what}"
 
 
-def request_clause(argument: Argument) -> str:
-    """Describe what an access review asks for, such as " to list secrets in gamma"."""
-    return f" to {argument['verb']} {argument.get('url') or _resource(argument) + _namespace_suffix(argument)}"
-
-
-def review_command(expected: FailedExpectation) -> str:
-    """Return the command with which a learner can repeat an access review, or "" for another expectation."""
-    argument = expected.argument
-    if expected.word != "can_i" or "resource" not in argument:
-        return ""
-    resource = argument["resource"] + (f"/{argument['name']}" if "name" in argument else "")
-    words = ["kubectl auth can-i", argument["verb"], resource, f"--as={argument['user']}"]
-    words += [f"--as-group={group}" for group in argument.get("groups", ()) if not group.startswith("system:")]
-    words += [f"--{key}={argument[key]}" for key in ("subresource", "namespace") if argument.get(key)]
-    return " ".join(words)
-
-
-def can_request(argument: Argument) -> str | None:
+def can_request(argument: Argument, *, is_fact: bool = False) -> str | None:
     """Describe a request permission, such as `the service account mailer may list pods in the namespace shop`."""
     if not argument.keys() <= _CAN_REQUEST_KEYS or "user" not in argument:
         return None
     request = Request(argument["method"], *read_url(argument["url"])).info
-    return f"{_describe_subject(argument)} {_modal_verb(argument)} {describe_request(request)}"
+    return f"{_describe_subject(argument)} {_modal_verb(argument, is_fact=is_fact)} {describe_request(request)}"
 
 
 def rules(argument: Argument) -> str:
@@ -89,7 +72,9 @@ def _describe_subject(argument: Argument) -> str:
     return f"{user}, a member of {groups}," if groups else user
 
 
-def _modal_verb(argument: Argument) -> str:
+def _modal_verb(argument: Argument, *, is_fact: bool) -> str:
+    if is_fact:
+        return "can" if argument["allowed"] else "cannot"
     return "may" if argument["allowed"] else "must not"
 
 

@@ -3,13 +3,12 @@
 import re
 from typing import Any
 
-from k8scourse.analysis.reasons.words import enumeration
 from k8scourse.scenario.findings import CommandOutput
 from k8scourse.scenario.response import ActionResponse
 from k8scourse.scenario.wording.fields import Argument, plain
 
 _MAX_LINES = 4
-_MIN_WORDS = 3
+_MAX_QUOTED = 100
 _CUT = "…"
 _ERROR_PREFIX = "error: "
 _URL = re.compile(r"https?://[^\s'\"]+")
@@ -34,97 +33,52 @@ def output(argument: Argument, command: str) -> str | None:
     return f"`kubectl {command}` {' and '.join(parts)}"
 
 
-def describe_run(step: Argument, found: CommandOutput, expected: Argument, known: str) -> str:
-    """Describe what a step did, such as "`kubectl logs web` prints nothing", or return "" if that would mean nothing.
+def describe_run(command: str, found: CommandOutput, expected: Argument, known: str | None) -> str:
+    """Describe what a command of a test did, such as "`kubectl logs web` prints nothing".
 
-    It quotes the step's command, and words of the *expected* output, only if the text *known* has them.
+    It quotes the command, and words of the *expected* output, only if the text *known* has them or is None.
     """
-    command = _typed_command(step)
-    if not command:
-        return _describe_script(str(step.get("shell", "")), found)
+    subject, verb = _subject_of(command, known or "")
     printed = _first_lines(found).replace("`", "'")
-    difference = contrast(found.stdout, expected, known)
-    url = _URL.search(command)
-    if f"`{command}`" in known:
-        # The first lines of a long output do not show what is wrong.
-        if difference or found.exit_code or not printed.endswith(_CUT):
-            return _describe_result(f"`{command}`", "prints", found, printed, difference)
-    elif url:
-        return _describe_request(url[0], found, expected, difference)
-    elif found.exit_code and found.stderr and printed:
-        return f"the error is `{printed.removeprefix(_ERROR_PREFIX)}`"
-    return _describe_difference(command, printed, difference)
-
-
-def _describe_request(url: str, found: CommandOutput, expected: Argument, difference: str) -> str:
-    subject = f"a request for `{url}`"
-    printed = _first_lines(found)
-    heading = re.search(r"<title>(.*?)</title>", found.stdout)
-    if not (heading or difference or found.exit_code):
-        printed = " ".join(printed.split())  # The first line of a text may be only the name of the shop.
-    lines = printed.split("\n")
-    # wget reports its progress before its error.
-    printed = (heading[1] if heading else lines[-1 if found.exit_code else 0]).replace("`", "'")
-    if heading and "contains" in expected and not difference and not found.exit_code:
-        return f"{subject} returns the page `{printed}`, which does not show what the goal asks for"
-    return _describe_result(subject, "returns", found, printed, difference)
-
-
-def _describe_result(subject: str, verb: str, found: CommandOutput, printed: str, difference: str) -> str:
-    if found.exit_code:
-        return f"{subject} fails" + (f" with `{printed}`" if printed else "")
-    return f"{subject} {verb} " + (f"`{printed}`{difference}" if printed else "nothing")
-
-
-def _describe_difference(command: str, printed: str, difference: str) -> str:
-    """Name a command that the learner has not seen, because its output alone would not tell what was measured."""
+    title = re.search(r"<title>(.*?)</title>", found.stdout)
+    # The listing has any longer output.
+    brief = title[1] if title else printed if "\n" not in printed and len(printed) <= _MAX_QUOTED else ""
+    if found.exit_code and not expected.get("exit"):
+        return f"{subject} fails" + (f" with `{brief.removeprefix(_ERROR_PREFIX)}`" if brief else "")
     if not printed:
-        return ""
-    if "\n" in printed and not difference:
-        return f"`{command}` does not print what the goal asks for"
-    is_quoted = "\n" not in printed and f"`{printed}`" not in difference
-    return f"`{command}` prints {f'`{printed}`' if is_quoted else 'a text'}{difference}"
+        return f"{subject} {verb}s nothing"
+    surplus, lacking = _contrast(f"{found.stdout}\n{found.stderr}".strip(), expected, known)
+    if surplus:
+        return f"{subject} {verb}s {plain(surplus)}, which must not appear"
+    if brief:
+        what = f"the page `{brief}`" if title else f"`{brief}`"
+        return f"{subject} {verb}s {what}" + (f", but the goal needs {plain(lacking)}" if lacking else "")
+    return f"{subject} does not {verb} {plain(lacking) if lacking else 'what the goal asks for'}"
 
 
-def _describe_script(script: str, found: CommandOutput) -> str:
-    """Quote the last line of a script that ends by saying in its author's words what it has found, or name its URLs."""
-    line = found.stdout.rpartition("\n")[2]
-    is_worded = "echo" in script and any(word.isalpha() and word in script for word in line.split())
-    # A word or two, such as "missing", do not tell what was measured.
-    is_phrase = len(line.split()) >= _MIN_WORDS
-    return f"the goal's script reports {plain(line)}" if is_worded and is_phrase else _several_requests(script)
+def _subject_of(command: str, known: str) -> tuple[str, str]:
+    """Return how to speak of a command, and the verb for its output."""
+    typed = re.sub(r" 2>(&1|/dev/null)|( \|\||;) true$", "", command.strip())
+    urls = _URL.findall(typed)
+    if len(urls) == 1 and not re.search(r"[;&|\n]", typed):
+        return f"a request for `{urls[0]}`", "return"
+    if f"`{typed}`" in known:
+        return f"`{typed}`", "print"
+    return f"the {'script' if '\n' in typed else 'command'} of the test", "print"
 
 
-def _several_requests(script: str) -> str:
-    """Describe a script that only sends requests, or return "". Its output does not tell which of them went wrong."""
-    commands = [_typed_command({"shell": line}) for line in re.split(r"[;\n]", script.strip())]
-    urls = [f"`{url[0]}`" for url in map(_URL.search, commands) if url]
-    if len(urls) < len(commands):
-        return ""
-    return f"a request for {enumeration(list(dict.fromkeys(urls)), 'or')} does not return what the goal asks for"
-
-
-def _typed_command(step: Argument) -> str:
-    """Return the command of a step, if it is one that a learner might type."""
-    if command := step.get("kubectl"):
-        return f"kubectl {command['command'] if isinstance(command, dict) else command}"
-    script = re.sub(r" 2>(&1|/dev/null)|( \|\||;) true$", "", str(step.get("shell", "")).strip())
-    return "" if re.search(r"[;&${\n]|\|.*\|", script) else script
-
-
-def contrast(printed: str, expected: Argument, known: str = "") -> str:
-    """Return a clause with what an output must not have, or else with what it lacks of the words in *known*."""
-    known_words = set(re.findall(r"\w+", known))
+def _contrast(printed: str, expected: Argument, known: str | None) -> tuple[str, str]:
+    """Return a text that an output has and must not have, or else one that it lacks and whose words are *known*."""
+    known_words = set(re.findall(r"\w+", known or ""))
     for key, value in expected.items():
         for text in map(str, value if isinstance(value, list) else [value]):
-            is_known = bool(known) and known_words.issuperset(re.findall(r"\w+", text))
-            if key == "not_contains" and text in printed:
-                return f", in which {plain(text)} must not appear"
-            if is_known and key == "contains" and text not in printed:
-                return f", without {plain(text)}"
-            if is_known and key == "stdout" and text.strip() != printed.strip():
-                return f", and not {plain(text)}"
-    return ""
+            if key == "not_contains":
+                if text in printed:
+                    return text, ""
+            elif known is None or (known and known_words.issuperset(re.findall(r"\w+", text))):
+                if (key.endswith("contains") and text not in printed) or (key == "stdout" and text.strip() != printed):
+                    return "", text
+    return "", ""
 
 
 def _first_lines(found: CommandOutput) -> str:

@@ -3,25 +3,26 @@
 import re
 from collections.abc import Iterable, Iterator, Mapping, Sequence
 from contextlib import suppress
-from dataclasses import dataclass, field
+from dataclasses import dataclass
 from functools import cached_property, lru_cache
 from itertools import islice
 from typing import Any, NamedTuple
 
-from k8scourse.analysis.explain.health import object_problems
 from k8scourse.analysis.reasons.links import Finding
-from k8scourse.analysis.reasons.words import Severity
 from k8scourse.api import Cluster
 from k8scourse.checking.answer_log import parse_answer
 from k8scourse.checking.answers import AnswerParseError
+from k8scourse.checking.counterexamples import with_permission_witness
 from k8scourse.checking.diagnosis.changes import MAX_ENTRIES, Change, Target, compare, field_names, scalars
 from k8scourse.checking.diagnosis.command_lines import arguments, command_name, only_reads, overwritten_file
+from k8scourse.checking.diagnosis.reasons import findings_behind
 from k8scourse.checking.goal_runner import GoalRunner
 from k8scourse.checking.objects import documents_of, is_object, object_id, stored_objects
 from k8scourse.checking.replay import Replay, Submitted
 from k8scourse.checking.result import GoalResult
 from k8scourse.checking.rules.diff import overlaps
 from k8scourse.checking.rules.writes import OPENING, ObjectWrites
+from k8scourse.checking.starting_state import run_steps
 from k8scourse.checking.task_session import CommandRecord, TaskSession
 from k8scourse.checking.work import Effort
 from k8scourse.kube.machinery.fieldpath import MISSING, Path, all_fields, get_path
@@ -29,14 +30,13 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.reasons import subject_of
 from k8scourse.kube.machinery.yaml import Document
 from k8scourse.scenario.findings import FailedExpectation
-from k8scourse.scenario.model import LocatedValue
+from k8scourse.scenario.keywords import applies, keyword
 from k8scourse.scenario.outcome import Failure
 from k8scourse.session.session import FileUse
 from k8scourse.tasks.answer_cells import as_answers
-from k8scourse.tasks.model import Goal
+from k8scourse.tasks.model import Cause, Goal
 
 YAML_SUFFIXES = (".yaml", ".yml")
-_NAME = r"[\w-]+"
 
 
 class SourceDocument(NamedTuple):
@@ -103,7 +103,7 @@ class Version(NamedTuple):
         return False
 
 
-class Snapshot:
+class AnswerState:
     """The commands, files and writes of a session, which may go on without changing them."""
 
     def __init__(self, session: TaskSession) -> None:
@@ -200,14 +200,18 @@ def _sources(files: Mapping[str, str | None]) -> Iterator[SourceDocument]:
 
 @dataclass
 class Case:
-    """A goal that an answer does not meet, with everything that is known about it."""
+    """A goal that an answer does not meet, with everything that is known about it.
 
-    answer: Snapshot
+    Attributes:
+        is_open: Whether the reader may know everything, as a teacher does, or a learner once the answer key is out.
+    """
+
+    answer: AnswerState
     runner: GoalRunner
     goal: Goal
     result: GoalResult
     met_goals: Sequence[Goal]
-    _problems: dict[tuple[Cluster, str], list[Finding]] = field(default_factory=dict, init=False)
+    is_open: bool = False
 
     @property
     def cluster(self) -> Cluster:
@@ -220,18 +224,57 @@ class Case:
         return self.runner.ends.get(self.goal.id, self.cluster)
 
     @property
+    def answer_began(self) -> int:
+        """The index in the journal from which on its entries are about the learner's work."""
+        task = self.answer.task
+        is_new = task.project or task.is_checked_on_new_cluster
+        return (self.cluster if is_new else self.runner.work.checkpoint.footprint.before).view.journal.end
+
+    @cached_property
     def failure(self) -> Failure | None:
-        return self.runner.failures.get(self.goal.id)
+        """The first step of the test that has failed, with its witness."""
+        failure = self.runner.failures.get(self.goal.id)
+        return failure and with_permission_witness(self.end, failure)
+
+    @property
+    def is_about_settings(self) -> bool:
+        """Whether the test has failed on something that is as it was written, whatever the cluster does."""
+        word, argument = self.expectation.word, self.expectation.argument
+        return word == "absent" or applies(keyword(word).is_about_settings, {word: argument})
+
+    @cached_property
+    def findings(self) -> list[Finding]:
+        """What the simulator has recorded about the witness."""
+        return findings_behind(self, self.failure) if self.failure else []
+
+    @cached_property
+    def stated_cause(self) -> Cause | None:
+        """The first of the author's `causes` whose expectations hold."""
+        runner = self.runner
+        for cause in self.goal.causes:
+            if not run_steps(runner.task, runner.instance, runner.final_state, do=(), expect=cause.when):
+                return cause
+        return None
 
     @property
     def hides_faults(self) -> bool:
         """Whether the learner is to find what is wrong with the starting state."""
-        return self.runner.task.policy.hides_faults
+        return self.runner.task.policy.hides_faults and not self.is_open
+
+    @property
+    def shows_only_symptom(self) -> bool:
+        """Whether this is an incident, in which finding the cause is all of the task."""
+        return self.runner.task.policy.is_from_pool and not self.is_open
+
+    @property
+    def shows_edits(self) -> bool:
+        """Whether the learner gets the rule behind a mistake, and may see its edit."""
+        return self.runner.task.policy.shows_edits or self.is_open
 
     @property
     def is_guided(self) -> bool:
         """Whether Check may also speak of what the learner has not written."""
-        return self.runner.task.policy.shows_edits and not self.hides_faults
+        return self.shows_edits and not self.hides_faults
 
     @property
     def has_work(self) -> bool:
@@ -263,13 +306,6 @@ class Case:
             if obj := self.stored.get(object_id(placed)) or self.stored.get(object_id(stated)):
                 objects[object_id(obj)] = answer.written(None, obj, source)
         return objects
-
-    def problems(self, cluster: Cluster, obj: Object, lowest: Severity = Severity.NORMAL) -> list[Finding]:
-        """Return `object_problems`, which are looked for only once in each cluster."""
-        key = cluster, object_id(obj)
-        if key not in self._problems:
-            self._problems[key] = object_problems(cluster, obj)
-        return [finding for finding in self._problems[key] if finding.severity >= lowest]
 
     def written(self, key: str) -> WrittenObject:
         """Return the versions of an object, whether or not the learner has changed it."""
@@ -311,46 +347,12 @@ class Case:
         return list(dict.fromkeys(words))
 
     @cached_property
-    def reached_steps(self) -> Sequence[LocatedValue]:
-        """The steps of the goal's check up to the one that failed."""
-        steps = (*self.goal.do, *self.goal.expect)
-        place = re.search(r"\b(do|expect)\[(\d+)\]", self.failure.place) if self.failure else None
-        if place is None:
-            return steps
-        count = int(place[2]) + 1 + (len(self.goal.do) if place[1] == "expect" else 0)
-        return steps[:count]
-
-    @cached_property
-    def test_names(self) -> set[str]:
-        """The names of the objects and the keys of the labels that only the goal's test has introduced."""
-        if not self.goal.do:
-            return set()
-        steps = " ".join(str(value) for _, value in scalars([step.value for step in self.goal.do]))
-        # What the test has created may be gone by its end, but then its expectation names it.
-        names = _names_in(stored_objects(self.end).values()) | set(re.findall(_NAME, self.expected_names))
-        solved = [written.latest for written in self.reference.objects.values()] if self.reference else []
-        captions = " ".join(step.value.get("show", "") for step in self.goal.do)
-        introduced = re.findall(r"`([^`]+)`", captions)
-        known = {*self.stated_words, *introduced, "in", *_names_in([*self.stored.values(), *solved])}
-        return (names & set(re.findall(_NAME, steps))) - known
-
-    @property
-    def expected_names(self) -> str:
-        """The names and selectors in the expectation that failed."""
-        argument = self.expectation.argument
-        return " ".join(str(argument[key]) for key in ("name", "pod", "selector") if key in argument)
-
-    def shows_test(self, text: str) -> bool:
-        """Return whether a value, or what a program has printed, has one of the `test_names`."""
-        return not self.test_names.isdisjoint(re.findall(_NAME, text))
-
-    @cached_property
     def _sought_words(self) -> set[str]:
         """The names and values that the solution writes, unless the task or the learner has written them too."""
         known = {"default", *_words(self.visible_text), *_words_set_in(self.objects.values())}
         return _words_set_in(self.reference.objects.values()) - known if self.reference else set()
 
-    def reveals(self, text: str) -> bool:
+    def gives_away(self, text: str) -> bool:
         """Return whether a text has a value that the learner is to find out."""
         return self.hides_faults and not self._sought_words.isdisjoint(_words(text))
 
@@ -361,7 +363,7 @@ class Case:
         names = [word for word in self.stated_words if re.fullmatch(r"[\w-]+\.(txt|conf|log|json|ya?ml)", word)]
         return [name for name in names if name in scripts and self.answer.given_files.get(name) is None]
 
-    def references(self) -> Iterator[Snapshot]:
+    def references(self) -> Iterator[AnswerState]:
         """Yield the solution and its alternatives. A handout has none."""
         task = self.answer.task
         variant = self.answer.variant
@@ -372,7 +374,7 @@ class Case:
                     yield reference
 
     @cached_property
-    def reference(self) -> Snapshot | None:
+    def reference(self) -> AnswerState | None:
         """The reference solution, if it is available."""
         return next(self.references(), None)
 
@@ -419,15 +421,7 @@ def _words_set_in(objects: Iterable[WrittenObject]) -> set[str]:
     return _words(" ".join(values))
 
 
-def _names_in(objects: Iterable[Object]) -> set[str]:
-    names = set()
-    for obj in objects:
-        labels = obj["metadata"].get("labels") or {}
-        names |= {obj["metadata"]["name"], *labels, *labels.values()}
-    return names
-
-
 @lru_cache(maxsize=32)
-def _replayed(solution: Submitted) -> Snapshot | None:
+def _replayed(solution: Submitted) -> AnswerState | None:
     replay = Replay(solution.task, solution.variant, solution.entries, Effort(), is_graded=False)
-    return None if replay.is_too_long else Snapshot(replay.session)
+    return None if replay.is_too_long else AnswerState(replay.session)

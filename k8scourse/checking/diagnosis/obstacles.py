@@ -14,6 +14,7 @@ from k8scourse.analysis.manifests.errors import first_sentence, is_about_immutab
 from k8scourse.analysis.manifests.schema_errors import field_error
 from k8scourse.analysis.manifests.syntax_errors import hidden_mistake, syntax_remedy
 from k8scourse.analysis.reasons.links import describe, open_findings
+from k8scourse.checking.diagnosis.case import YAML_SUFFIXES, Case, SourceDocument, find_source
 from k8scourse.checking.diagnosis.changes import MAX_ENTRIES, is_misspelling
 from k8scourse.checking.diagnosis.command_lines import (
     FIELD_EDITORS,
@@ -24,9 +25,6 @@ from k8scourse.checking.diagnosis.command_lines import (
     only_reads,
     split_words,
 )
-from k8scourse.checking.diagnosis.mistakes import as_a_whole
-from k8scourse.checking.diagnosis.snapshot import YAML_SUFFIXES, Case, SourceDocument, find_source
-from k8scourse.checking.diagnosis.statements import recorded_causes
 from k8scourse.checking.diagnosis.trials import Fix, Trial, Trials
 from k8scourse.checking.diagnosis.wording import (
     at_command,
@@ -67,8 +65,6 @@ _NOISE = re.compile(
 """What surrounds the clause that matters in the errors of Kubernetes and Docker. The terminal shows all of it."""
 _ATTACHING_FLAG = re.compile(r"-[qt]*i[qt]*|--stdin|--attach")
 """With this, `kubectl run` fails if the program in its Pod does."""
-_REFUSALS = ("Forbidden", "Conflict", "TooManyRequests")
-"""A request that gets one of these is well formed, so its sender has missed a rule, and has made no slip."""
 _SCHEMA_ERRORS = (None, HTTPStatus.BAD_REQUEST, HTTPStatus.UNPROCESSABLE_ENTITY, HTTPStatus.INTERNAL_SERVER_ERROR)
 
 
@@ -87,10 +83,18 @@ class Obstacle(NamedTuple):
     command: CommandRecord | None = None
     refusal: str = ""
 
+    @property
+    def is_explained(self) -> bool:
+        """Whether the schema of a manifest has told what is wrong with it, so that no search is needed."""
+        return bool(self.diagnosis.steps)
+
 
 def obstacles(case: Case, trials: Trials) -> Iterator[Obstacle]:
     """Yield the rejected files, the failed commands, and the files that were not applied, in this order."""
     answer = case.answer
+    # A failed command may belong to any problem of an exam, and is how a learner reproduces an incident's symptom.
+    if answer.task.policy.has_independent_goals or answer.task.policy.is_from_pool:
+        return
     if answer.is_editing:
         cause = "An edit that you began in the terminal is still open. It counts after **Save and continue**."
         yield Obstacle(Diagnosis(cause), is_latest=True)
@@ -157,16 +161,15 @@ def _with_way(case: Case, trials: Trials, path: str, diagnosis: Diagnosis, *, is
             # A mere Apply loses nothing, and the next check explains what remains.
             if not (is_refused or trial.undone or trial.has_deleted) or fix.result.verdict == "passed":
                 return advised
-            if fix.result.found != case.result.found or _ends_a_problem(case, fix):
+            if fix.result.found != case.result.found or _ends_a_reason(case, fix):
                 fallback = fallback or advised
     return fallback or diagnosis
 
 
-def _ends_a_problem(case: Case, fix: Fix) -> bool:
-    """Return whether a trial removes the problem of an object, although a second mistake keeps the symptom."""
-    problems = (statement for statement in recorded_causes(case, fix) if statement.obj and statement.root)
-    # Undo also ends the problems of whatever else it takes back.
-    return fix.trial.undone is None and any(map(as_a_whole(fix).removes, problems))
+def _ends_a_reason(case: Case, fix: Fix) -> bool:
+    """Return whether a trial ends a reason for the failure. Undo also ends those of whatever else it takes back."""
+    remaining = {finding.identity for finding in fix.run.findings}
+    return fix.trial.undone is None and any(finding.identity not in remaining for finding in case.findings)
 
 
 def _ways(case: Case, trials: Trials, path: str) -> Iterator[Trial]:
@@ -242,8 +245,9 @@ def _rejected_manifest(case: Case, path: str, result: Output) -> Diagnosis | Non
     for source in sources if status.get("code") in _SCHEMA_ERRORS else ():
         if error := field_error(case.cluster, source.document.value):
             kind = str(get_path(source.document.value, "kind")).lower()
-            command = f"kubectl explain {'.'.join((kind, *error.section))}" if error.section else ""
-            return replace(at_field(answer, source, error.path, sentence(f"{lead} {error.text}")), command=command)
+            block = ".".join((kind, *error.section))
+            steps = (f"`kubectl explain {block}` lists the fields that exist there.",) if error.section else ()
+            return replace(at_field(answer, source, error.path, sentence(f"{lead} {error.text}")), steps=steps)
     details = status.get("details") or {}
     source = max(sources, key=lambda source: _resemblance(source.document.value, details))
     errors = validation_errors(status, source.document.value)
@@ -310,24 +314,21 @@ def _unapplied(case: Case, trials: Trials, path: str) -> Diagnosis | None:
 def _failed_commands(case: Case, trials: Trials) -> Iterator[Obstacle]:
     """Yield the commands that were meant to meet this goal and changed nothing, unless they would succeed by now."""
     commands = [command for command in case.answer.commands[-MAX_ENTRIES:] if not only_reads(command.text)]
-    background = case.goal.feedback if case.answer.task.policy.shows_edits else ""
     for index, command in enumerate(commands):
         later = commands[index + 1 :]
         if _is_given_up(case, command, later) or not _is_about_the_task(case, command):
             continue
         if not command.has_failed:
             if cause := _ignored_part(case, command, is_last=not later):
-                diagnosis = replace(at_command(command, cause), background=background)
-                yield Obstacle(diagnosis, is_latest=False, command=command)
+                yield Obstacle(at_command(command, cause), is_latest=False, command=command, refusal=cause)
         elif cause := _waiting_deletion(case, command):
             yield Obstacle(at_command(command, cause), is_latest=not later, command=command)
         elif (repeated := trials.repeat(command) if later else command).has_failed:
             is_last_try = all(other.has_failed or other.used_files for other in later) and not command.used_files
             is_latest = (is_last_try or not case.objects) and not _is_experiment(case, command)
             diagnosis = at_command(command, _command_error(case, repeated, _error_text(repeated.result)))
-            is_refused = get_path(repeated.result.status, "reason") in _REFUSALS
             refusal = _command_error(case, repeated, _error_text(repeated.result, with_advice=False))
-            yield Obstacle(replace(diagnosis, background=background if is_refused else ""), is_latest, command, refusal)
+            yield Obstacle(diagnosis, is_latest, command, refusal)
 
 
 def _waiting_deletion(case: Case, command: CommandRecord) -> str:
