@@ -198,7 +198,7 @@ def _bad_call(word: str, problem: str) -> TypeError:
 def _sentence(failure: Failure) -> str:
     found, expected = failure.found, failure.expected
     if isinstance(found, Counterexample):
-        clause = found.observed or found.found
+        clause = f"{found.observed or found.found}. {found.because}".strip()
     elif isinstance(expected, FailedExpectation) and isinstance(expected.argument, Mapping):
         clause = describe_observation(found, expected) or describe_actual(found, expected, is_alone=True)
     else:

@@ -256,15 +256,20 @@ class Diagnosis:
         return command_listing(self.command, self.output)._replace(lines=lines)
 
     @property
-    def explanation(self) -> list[str]:
-        """The paragraphs that follow the observation. The background has a label, so that it is not read as a cause."""
-        causes = [*self.reasons, self.cause] if len(self.reasons) > 1 else [" ".join([*self.reasons, self.cause])]
-        return [text.strip() for text in (*causes, self.rule or as_background(self.background)) if text.strip()]
+    def summary(self) -> str:
+        """What was observed, and why."""
+        return " ".join(filter(None, [self.observed, *self.reasons, self.cause]))
 
     @property
-    def paragraphs(self) -> list[str]:
-        """The observation and its explanation."""
-        return [self.observed, *self.explanation]
+    def lesson(self) -> str:
+        """The rule behind the reasons, or else the background, with a label that keeps it from reading as the cause."""
+        return self.rule or as_background(self.background)
+
+    @property
+    def explanation(self) -> list[str]:
+        """The paragraphs that follow the observation."""
+        causes = [*self.reasons, self.cause] if len(self.reasons) > 1 else [" ".join([*self.reasons, self.cause])]
+        return [text.strip() for text in (*causes, self.lesson) if text.strip()]
 
     @property
     def place(self) -> str:

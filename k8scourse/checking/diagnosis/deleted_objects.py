@@ -35,7 +35,7 @@ def way_back(session: TaskSession, advice: str) -> str:
 def tested_way_back(case: Case, trials: Trials, diagnosis: Diagnosis) -> RemedyStep | None:
     """Return the Undo for a deleted object of the starting state that a diagnosis or its goal needs."""
     session = case.answer.session
-    advice = " ".join(diagnosis.paragraphs)
+    advice = f"{diagnosis.summary} {diagnosis.lesson}"
     for obj, command in islice(_deletions(session), _MAX_TRIED_OBJECTS):
         # A fix has been tested without the object.
         if not diagnosis.fix and _had_lost_value(case, obj):

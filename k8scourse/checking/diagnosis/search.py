@@ -56,7 +56,7 @@ def diagnose(case: Case) -> Steps[Diagnosis]:
     try:
         diagnosis = (yield from search(case, trials)).diagnosis
         step = None if diagnosis.remedy else tested_way_back(case, trials, diagnosis)
-    except Exception:  # noqa: BLE001 (An answer can contain anything, and its score must not depend on this.)
+    except Exception as error:  # noqa: BLE001 (An answer can contain anything, and its score must not depend on this.)
         warnings.warn(f"{case.answer.task.id}: the diagnosis failed: {error!r}", RuntimeWarning, stacklevel=1)
         return Diagnosis(f"The test finds: {case.result.found}")
     return replace(diagnosis, remedy=(step,)) if step else diagnosis

@@ -223,7 +223,7 @@ def first_reason(result: Mapping[str, Any]) -> str:
         if goal["verdict"] == "failed" and goal.get("diagnosis"):
             diagnosis = Diagnosis.from_dict(goal["diagnosis"])
             place = _format_location({"part": "", "line": diagnosis.line})
-            return f"{goal['id']}{place}: {_single_line(diagnosis.observed)}"
+            return f"{goal['id']}{place}: {_single_line(diagnosis.summary)}"
         if goal["verdict"] == "failed":
             return f"{goal['id']}{_format_location(goal)}: {_single_line(goal['message'] or goal['found'])}"
         if goal["verdict"] == "unanswered":

@@ -6,7 +6,6 @@ from pathlib import Path
 
 import pytest
 
-from k8scourse.checking.diagnosis.search import UNKNOWN
 from k8scourse.content.folders import content_dir
 from k8scourse.content.loader import exercise_ids, find_task, load_solution, task_ids
 from k8scourse.course import Attempt
@@ -47,8 +46,7 @@ def dead_end(attempt: Attempt) -> tuple[int, str]:
             return edits, ""
         diagnosis = goal.diagnosis.with_fix()
         if not diagnosis.remedy:
-            is_silent = diagnosis.summary == UNKNOWN and not diagnosis.place and not result.has_violation
-            return edits, f"{goal.id} has no cause" if is_silent and attempt.task.policy.shows_edits else ""
+            return edits, "" if diagnosis.observed else f"{goal.id} has no evidence"
         follow(attempt, diagnosis)
         edits += sum(step.kind != "undo" for step in diagnosis.remedy)
         before = result

@@ -173,7 +173,7 @@ def test_a_step_that_is_to_be_found_gets_only_its_rule() -> None:
 def test_a_label_of_the_test_is_not_shown() -> None:
     task = find_task("taints/shorter-outage")
     diagnosis = diagnose(task, solution_of(task).replace("Seconds: 60", "Seconds: 0"))
-    assert "interruption" not in " ".join([str(diagnosis), *diagnosis.details])
+    assert "interruption" not in " ".join([str(diagnosis), *diagnosis.steps])
 
 
 def test_a_probe_of_the_wrong_port_is_not_blamed_on_a_slow_start(tmp_path: Path) -> None:

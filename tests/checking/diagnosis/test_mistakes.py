@@ -127,7 +127,7 @@ def test_a_cause_has_no_remedy_that_the_task_rules_out(tmp_path: Path) -> None:
     attempt = with_mistakes("storage/mount-a-configmap", tmp_path, {"nginx/html": "nginx/html/index.html"})
     advice = advice_for(attempt)
     assert "onto a file" in advice.summary
-    assert "subPath" not in " ".join([str(advice), *advice.evidence])
+    assert "subPath" not in " ".join([str(advice), *advice.steps])
 
 
 def test_unfinished_work_in_other_words_needs_no_undo(tmp_path: Path) -> None:
@@ -248,7 +248,7 @@ def test_an_object_that_only_a_later_step_of_the_test_touches_is_not_blamed(tmp_
     mistakes = {r"\[curl, .*": command, "Finished: 300": "Finished: 5"}
     advice = advice_for(with_mistakes("project/cleanup", tmp_path, mistakes))
     assert advice.quoted == f"command: {command}"
-    assert "albums" not in " ".join([advice.summary, *advice.evidence])
+    assert "albums" not in " ".join([advice.summary, *advice.steps])
 
 
 def test_a_value_that_solves_the_task_is_not_blamed_for_another_change(tmp_path: Path) -> None:
