@@ -122,7 +122,7 @@ def compare_graders(nbgrader: str, learners: int) -> list[Measurement]:
         measurements = []
         for name, program, goal in (
             ("scores alone", ("-c", _SCORES_ALONE), 1 / 4),
-            ("with every explanation", ("-m", "k8scourse"), 1 / 2),
+            ("with every explanation", ("-m", "k8scourse"), 1 / 4),
         ):
             ours = cpu_of(folder, sys.executable, *program, *GRADE.split(), "--from", "nbgrader")
             points = points_of(folder)

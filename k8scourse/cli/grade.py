@@ -30,6 +30,7 @@ from k8scourse.grading.execution.grade_log import FILE, GradeLog
 from k8scourse.grading.execution.grader import Grader, GradingEntry
 from k8scourse.grading.execution.workers import WorkerClosedError, WorkerPool, WorkerStartError
 from k8scourse.grading.grade_sheet import GradeSheet, InvalidSheetError
+from k8scourse.grading.gradebook import history
 from k8scourse.grading.gradebook.book import Gradebook
 from k8scourse.grading.gradebook.database import GradebookError
 from k8scourse.grading.gradebook.history import current_author
@@ -45,6 +46,7 @@ from k8scourse.grading.reports.console import (
     with_progress,
 )
 from k8scourse.grading.reports.delivery import Delivery, feedback_notebooks, lms_file_names
+from k8scourse.grading.reports.embargo import Embargo
 from k8scourse.grading.reports.exports import FINAL_GRADES_FILE
 from k8scourse.grading.reports.live_view import POLL_SECONDS, LabProgress, lines
 from k8scourse.grading.reports.losses import fallen_grades, loss_warnings, summarize_losses, write_losses
@@ -240,6 +242,9 @@ def _grade_entries(
     pool, jobs = _create_pool(args, len(entries))
     try:
         entries, attention = gradebook.date_uploads(entries, job.rules, received, dry_run=args.dry_run)
+        embargo = Embargo(entries, job.grader.items, job.rules, history.clock())
+        reveals = {entry.learner.id: embargo.open_exercises(entry.learner.id) for entry in entries}
+        job = replace(job, grader=replace(job.grader, reveals=reveals))
         _grade_with_progress(job.grader, entries, grade_log, pool, jobs)
         if shared_ids := _shared_ids(entries, grade_log):
             entries = [one if one.submission else one._replace(doubts=(*one.doubts, *shared_ids)) for one in entries]
@@ -376,11 +381,12 @@ def _watch(args: argparse.Namespace, job: GradingJob, out: TextIO, *, rounds: in
 
 
 def _write_outputs(job: GradingJob, outputs: Outputs, audit: GradeAudit, attention: Attention, out: TextIO) -> None:
+    print_class(outputs.scores_and_grades(), outputs.people, outputs.statistics, out)
+    out.flush()
     digest = outputs.write()
     write_losses(job.out / LOSSES, audit)
     with atomic_write(job.out / ALL_ATTENTION) as file:
         file.writelines(f"{line}\n" for line in attention_lines(attention))
-    print_class(outputs.scores_and_grades(), outputs.people, outputs.statistics, out)
     print(summarize_losses(audit), file=out)
     print_attention(attention, out, ALL_ATTENTION)
     counts = pluralize(len(outputs.people), "learner"), pluralize(len(outputs.exercises), "exercise")

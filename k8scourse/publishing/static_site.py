@@ -220,7 +220,6 @@ def course() -> dict[str, Path]:
     unused = (f"k8scourse/{DATA_FOLDER}/notebooks/figures/",)
     # Only the commands need these, and a web page cannot start a program.
     unused += tuple(f"k8scourse/{name}" for name in ("__main__.py", "cli/", "grading/", "publishing/"))
-    unused += ("k8scourse/widgets/static/projector.",)
     # The site serves these bundles and the JupyterLab extension as files, so Python never reads them.
     unused += tuple(f"k8scourse/widgets/static/{name}" for name in ("book", "experiments.", "slides.", "jupyter/"))
     return {name: path for name, path in package_files(CONTENT).items() if not name.startswith(unused)}

@@ -1,7 +1,8 @@
 """Upgrades a teacher's course folder. The gradebook has its own migrations, which Alembic runs."""
 
 import json
-from collections.abc import Mapping
+from collections import defaultdict
+from collections.abc import Collection, Mapping
 from contextlib import suppress
 from pathlib import Path
 from typing import Any
@@ -16,6 +17,10 @@ _CODES_BY_REASON = {
     "the written answer is empty": "empty text",
 }
 """Grade logs of 0.7.0 and earlier have only these sentences."""
+_FIELDS_OF_MISTAKE = 4
+
+_Learners = Mapping[tuple[str, str], Collection[str]]
+"""Some learners, by the ID of a task and the key of a row on the class's page."""
 
 
 def check_course_format(folder: Path) -> int:
@@ -41,6 +46,7 @@ def upgrade_course_folder(folder: Path) -> None:
 def upgraded_grade(grade: Mapping[str, Any]) -> dict[str, Any]:
     """Return the present form of one exercise's grade in `grades.jsonl` or `journal.jsonl`."""
     present = {"reason_code": _CODES_BY_REASON.get(grade.get("reason", ""), ""), **grade}
+    present.pop("misconceptions", None)  # Releases up to 0.9.0 guessed at them.
     present.pop("has_unrelated_logs", None)  # Releases up to 0.8.0 wrote it.
     if result := grade.get("result"):
         present["result"] = upgraded_result(result)
@@ -51,7 +57,10 @@ def upgraded_result(result: Mapping[str, Any]) -> dict[str, Any]:
     """Return the present form of a stored result."""
     if "goals" not in result:
         return dict(result)
-    return {**result, "goals": list(map(_upgraded_goal, result["goals"]))}
+    present = {**result, "goals": list(map(_upgraded_goal, result["goals"]))}
+    if any(len(entry) > _FIELDS_OF_MISTAKE for entry in result.get("mistakes", ())):
+        del present["mistakes"]  # Their keys came from a search for a fix, and would match no other work.
+    return present
 
 
 def _upgraded_goal(goal: Mapping[str, Any]) -> dict[str, Any]:
@@ -68,6 +77,24 @@ def _upgraded_goal(goal: Mapping[str, Any]) -> dict[str, Any]:
         if diagnosis.pop("is_cause_enough"):
             diagnosis.update(observed=diagnosis["cause"], cause="")
     return present
+
+
+def stored_comment_keys(comments: _Learners, rows: _Learners) -> dict[tuple[str, str], tuple[str, str]]:
+    """Return the earlier keys under which `comments.yaml` has the entries of some rows, by their present keys.
+
+    The keys of releases up to 0.9.0 cannot be computed any more. An entry also lists its learners, so it reaches them
+    under any key. It belongs to a row if no other entry and no other row has exactly those learners.
+    """
+
+    def by_learners(keyed: _Learners, others: _Learners) -> dict[object, list[tuple[str, str]]]:
+        keys = defaultdict(list)
+        for key in keyed.keys() - others.keys():
+            keys[key[0], frozenset(keyed[key])].append(key)
+        return keys
+
+    stray = by_learners(comments, rows)
+    vacant = by_learners(rows, comments)
+    return {vacant[who][0]: stray[who][0] for who in stray if len(vacant[who]) == len(stray[who]) == 1}
 
 
 def earlier_secret(text: str) -> str:

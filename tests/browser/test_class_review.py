@@ -56,7 +56,7 @@ class Demonstration:
         assert main([*words, "-C", "demo"]) == 0
 
 
-def test_a_mistake_is_presented_in_three_steps_on_a_projector(
+def test_a_mistake_is_presented_part_by_part_on_a_projector(
     page: Page, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)
@@ -88,14 +88,13 @@ def test_a_mistake_is_presented_in_three_steps_on_a_projector(
         page.wait_for_load_state()
         assert axe_findings(page, page.locator("html")) == []
         page.keyboard.press("p")
-        for seen in ("app: shop", "Connection refused", "+     app: web"):
-            step = page.locator(".step:visible")
-            expect(step).to_contain_text(seen)
+        slide = page.get_by_role("article", name="Slide")
+        for count, seen in enumerate(("app: shop", "True or false?", "selects no Pod", "+     app: web"), 1):
+            expect(page.locator(".part:visible")).to_have_count(count)
+            expect(page.locator(".part:visible").last).to_contain_text(seen)
             expect(page.get_by_role("alert")).to_be_hidden()
-            assert step.evaluate(
-                "step => [step, ...step.children].every(one => one.scrollHeight <= one.clientHeight + 1)"
-            )
             page.keyboard.press("PageDown")
+        assert slide.evaluate("slide => [...slide.children].every(one => one.scrollHeight <= one.clientHeight + 1)")
         page.keyboard.press("Escape")
-        expect(page.locator(".step:visible")).to_have_count(3)
+        expect(page.get_by_role("alert")).to_be_visible()
     assert errors == []

@@ -97,8 +97,6 @@ def test_the_widgets_bundle_is_inside_with_its_licences(installed: dict[str, obj
         "jupyter",
         "k8scourse.css",
         "k8scourse.js",
-        "projector.css",
-        "projector.js",
         "slides.css",
         "slides.js",
         "sources.sha256",

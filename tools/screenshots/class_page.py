@@ -31,14 +31,12 @@ def main() -> None:
             page.get_by_role("link", name="What the class found hard").click()
             mistake = page.get_by_role("listitem").filter(has_text="Visitors find every Pod")
             expect(mistake).to_be_visible()
-            for theme in ("dark", "light"):
-                page.emulate_media(color_scheme=theme)
-                store_image(IMAGES / f"class-mistakes-{theme}.png", page.screenshot())
+            store_image(IMAGES / "class-mistakes-light.png", page.screenshot())
             mistake.get_by_role("link", name="Show the class").click()
             page.get_by_role("button", name="Present").click()
-            page.keyboard.press("PageDown")
-            expect(page.locator(".step:visible")).to_contain_text("Connection refused")
-            page.wait_for_timeout(2000)  # The picture is still moving into place.
+            for _ in range(3):
+                page.keyboard.press("PageDown")
+            expect(page.get_by_role("heading", name="A tested fix")).to_be_visible()
             store_image(IMAGES / "class-projector.png", page.screenshot())
 
 

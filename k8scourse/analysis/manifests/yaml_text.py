@@ -136,7 +136,7 @@ def _as_flow(value: Any) -> str:
 class _Loader(yaml.SafeLoader):
     """Gives an alias a node at its own place, and not the node of its anchor."""
 
-    def compose_node(self, parent: yaml.Node | None, index: Any) -> yaml.Node | None:
+    def compose_node(self, parent: yaml.Node | None, index: Any) -> Any:
         if not self.check_event(yaml.AliasEvent):
             return super().compose_node(parent, index)
         alias = self.get_event()
@@ -168,7 +168,7 @@ class _Editor:
         if not _is_block(node) or self._text[node.start_mark.index] == "&":
             return None
         is_mapping = isinstance(node, yaml.MappingNode)
-        keys = [key.value for key, _ in node.value] if is_mapping else range(len(node.value))
+        keys: Sequence[Any] = [key.value for key, _ in node.value] if is_mapping else list(range(len(node.value)))
         own_path = path[: depth + 1]
         spans = self._spans(node)
         if path[depth] not in keys:

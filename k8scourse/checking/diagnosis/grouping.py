@@ -26,6 +26,8 @@ _REFUSALS = ("Invalid", "Forbidden", "Conflict", "TooManyRequests")
 """A request that gets one of these is well formed, so its sender has missed a rule, and has made no slip."""
 _INCIDENTAL = re.compile(r"\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\b|\b\d+(\.\d+){3}\b(?!/)|\d{4}-[\d-]+T[\d:.]+Z")
 """A UID, an address or a time. These differ between two runs."""
+_AMOUNT = re.compile(r"(?<![\w.-])\d[\w.]*")
+"""A number with its unit. A refusal may quote what it has computed from a variant's values."""
 
 
 def grouping(case: Case, obstacle: Obstacle | None) -> Grouping:
@@ -71,7 +73,7 @@ def _of_obstacle(case: Case, obstacle: Obstacle) -> Grouping:
     status = (obstacle.command and obstacle.command.result.status) or {}
     parts = [f"{cause.get('field')} {cause.get('reason')}" for cause in get_path(status, "details.causes") or ()]
     parts = parts or [status.get("message") or obstacle.diagnosis.quoted]
-    key = [in_general(case.answer.session, part) for part in parts]
+    key = [_AMOUNT.sub("$", in_general(case.answer.session, part)) for part in parts]
     return Grouping("refusal" if status.get("reason") in _REFUSALS else "slip", ("", *key), obstacle.diagnosis.observed)
 
 

@@ -99,6 +99,8 @@ class Grader:
     """The learners who may have used any variant that was handed out."""
     omitted: frozenset[str] = frozenset()
     """The tasks and questions that were handed out, and whose answers are ignored."""
+    reveals: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    """The exercises whose explanations withhold nothing, by learner."""
 
     @property
     def items(self) -> list[GradedItem]:
@@ -118,7 +120,7 @@ class Grader:
             records = [[one.seed, repr(task.assigned.get(one.seed))] for one in self.variants(task, entry.learner)]
             graded.append([task.id, task.grading_digest, records, task.id in self.regrade])
         graded += [[question.id, question.version] for question in self.questions]
-        graded += [sorted(self.dropped_faults), sorted(self.omitted)]
+        graded += [sorted(self.dropped_faults), sorted(self.omitted), self.reveals.get(entry.learner.id, [])]
         typed = submission.typed_names if submission else ()
         owner = [entry.learner.id, entry.on_roster, entry.doubts, typed, entry.learner.team, entry.standing]
         owner += entry.foreign_uploads
@@ -142,16 +144,16 @@ class Grader:
         call: Callable[[WorkerRequest], Reply],
         *,
         explains: bool = False,
+        reveals: bool = False,
     ) -> Reply:
         """Check *answers* through *call*, caching the reply by variant and answers."""
         answers = {part.name: answers[part.name] for part in task.parts if part.name in answers}
-        key = digest([task.id, task.grading_digest, task.variant_digest(variant), answers, self.max_steps, explains])
+        options = {"explains": explains, "reveals": reveals}
+        key = digest([task.id, task.grading_digest, task.variant_digest(variant), answers, self.max_steps, options])
         try:
             reply = json.loads(self.results.get(key) or "")
         except ValueError:  # missing or corrupt
-            reply = call(
-                make_check_request(task, variant.seed, answers, self.max_steps, self.memory, explains=explains)
-            )
+            reply = call(make_check_request(task, variant.seed, answers, self.max_steps, self.memory, **options))
             if "error" in reply:
                 return reply
             known = canonical_json(reply)
@@ -322,19 +324,17 @@ class _Grading:
         if scored is None or scored["earned"] == scored["points"] or _is_undecided(scored):
             return grade
         checked = task if scored["version"] == task.version else at_version(task, scored["version"])
-        reply = self.grader.evaluate(checked, attempt.variant, attempt.answers, self._call, explains=True)
+        reveals = task.id in self.grader.reveals.get(self.entry.learner.id, ())
+        answers = attempt.answers
+        reply = self.grader.evaluate(checked, attempt.variant, answers, self._call, explains=True, reveals=reveals)
         if "error" in reply:
             return grade
         goals = []
         for goal, explained in zip(scored["goals"], reply["result"]["goals"], strict=True):
             goals.append(explained if goal["verdict"] == "failed" else goal)  # The instructor may have waived it.
-        waived = {goal["id"] for goal in goals if "waived_points" in goal}
-        mistakes = [
-            [key, kind, goal, *rest] for key, kind, goal, *rest in reply["result"]["mistakes"] if goal not in waived
-        ]
-        result = {**scored, "goals": goals, "mistakes": mistakes}
+        result = {**scored, "goals": goals, "mistakes": reply["result"]["mistakes"]}
         reason = first_reason(result) if grade.reason == first_reason(scored) else grade.reason
-        return replace(grade, result=result, reason=reason, misconceptions=tuple(reply["misconceptions"]))
+        return replace(grade, result=result, reason=reason)
 
     def _real_attempts(self, task: Task) -> list[SubmittedAttempt]:
         """Return the latest attempts. Starter text and practice count only if there is nothing else."""

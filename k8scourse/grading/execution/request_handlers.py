@@ -8,27 +8,26 @@ import atexit
 import json
 import os
 import traceback
-from collections.abc import Mapping
 from dataclasses import replace
 from functools import cache, lru_cache
 from pathlib import Path
 from tempfile import TemporaryDirectory
 
-from k8scourse.checking.checker import check_answer, log_of
-from k8scourse.checking.result import ResultCache, TaskResult
+from k8scourse.checking.checker import check_answer
 from k8scourse.checking.starting_state import BrokenTaskError
 from k8scourse.content.loader import find_task, load_task, task_path
 from k8scourse.errors import K8sCourseError
 from k8scourse.grading.execution.cache import SqliteResultCache
 from k8scourse.grading.execution.sandbox import run_sandboxed
 from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest
+from k8scourse.grading.lecture.mistakes import mistakes_of
 from k8scourse.grading.submissions.attempt_logs import read_attempt, with_saved_files
 from k8scourse.grading.submissions.discovery import read_file
 from k8scourse.grading.submissions.notebooks import UnreadableNotebookError, read_notebook
 from k8scourse.tasks.assignment_file import read_manifest
 from k8scourse.tasks.earlier_versions import at_version, with_python_checks
 from k8scourse.tasks.model import Task
-from k8scourse.tasks.variants import AssignedVariant, Variant, parse_options
+from k8scourse.tasks.variants import AssignedVariant, parse_options
 
 
 class _OutdatedRequestError(K8sCourseError):
@@ -116,31 +115,13 @@ def _check(request: WorkerRequest) -> Reply:
     variant, max_steps = task.variant(request["seed"]), request["max_steps"]
     memory = _open_cache(request["memory"]) if request["memory"] else None
     task.correct_answers(variant)  # An exam reads them from its catalog, which the sandbox cannot.
-    answers, explains = request["answers"], request["explains"]
+    options = {"max_steps": max_steps, "explains": request["explains"], "reveals": request["reveals"], "cache": memory}
     try:
-        result = run_sandboxed(
-            lambda: check_answer(task, variant, answers, max_steps=max_steps, explains=explains, cache=memory)
-        )
-        if explains:
-            return _with_mistakes(task, variant, answers, result, memory)
+        result = run_sandboxed(lambda: check_answer(task, variant, request["answers"], **options))
     except BrokenTaskError as error:
         return {"error": f"the exercise itself does not run: {error}"}
-    return {"result": result.to_dict(), "misconceptions": []}
-
-
-def _with_mistakes(
-    task: Task, variant: Variant, answers: Mapping[str, str], result: TaskResult, memory: ResultCache | None
-) -> Reply:
-    # A worker that only meets right answers needs neither module.
-    from k8scourse.grading.lecture.mistakes import mistakes_of
-    from k8scourse.grading.lecture.studies import without_invented_names
-
-    # Outside the sandbox: this evaluates only the instructor's own answers.
-    mistakes = mistakes_of(task, variant, result, memory)
-    told = {goal.misconception for goal in result.goals}
-    beliefs = [one.misconception for one in mistakes if one.misconception and one.misconception not in told]
-    mistakes = run_sandboxed(lambda: without_invented_names(task, variant, log_of(task, variant, answers), mistakes))
-    return {"result": {**result.to_dict(), "mistakes": mistakes}, "misconceptions": [] if result.problem else beliefs}
+    mistakes = {"mistakes": mistakes_of(result)} if request["explains"] else {}
+    return {"result": {**result.to_dict(), **mistakes}}
 
 
 @lru_cache(maxsize=1)

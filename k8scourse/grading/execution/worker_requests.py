@@ -32,14 +32,15 @@ def make_check_request(
     memory: Path | None = None,
     *,
     explains: bool = False,
+    reveals: bool = False,
 ) -> WorkerRequest:
-    """Return a request that checks *answers*. The reply is {result, misconceptions} or {error}.
+    """Return a request that checks *answers*. The reply is {result} or {error}.
 
     *memory* is the cache file in which the workers on one machine share simulation results. Only a request that
-    *explains* gets the diagnoses, the `mistakes` and the misconceptions.
+    *explains* gets the diagnoses and the `mistakes`. If it also *reveals*, they withhold nothing.
     """
-    limits = {"max_steps": max_steps, "memory": str(memory or "")}
-    return {"do": "check", **_name(task, seed), "answers": dict(answers), "explains": explains, **limits}
+    options = {"max_steps": max_steps, "memory": str(memory or ""), "explains": explains, "reveals": reveals}
+    return {"do": "check", **_name(task, seed), "answers": dict(answers), **options}
 
 
 def make_replay_request(task: Task, seed: str, answers: Mapping[str, str]) -> WorkerRequest:

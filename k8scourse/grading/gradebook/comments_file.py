@@ -41,7 +41,7 @@ class GroupComment(NamedTuple):
         text: The comment that the `learners` read.
         about: Says which mistake it is.
         headline: Their own words for it, on the page and on its slide.
-        example: The ID of the learner whose work they have chosen to show.
+        example: The ID of the learner whose work they have chosen to show, or a name such as "wrong answer 2".
     """
 
     text: str = ""

@@ -1,6 +1,6 @@
-"""What a class found hard: the mistakes in the learners' histories, and an example of each for a projector.
+"""What a class found hard: the ways in which the learners' work failed, and an example of each for a slide.
 
-    hand-in --history--> the states at which the learner asked for Check --goals--> mistakes --key--> groups
+    hand-in --history--> the states at which the learner asked for Check --goals--> evidence --key--> rows
 
-Only the review page asks for this. It writes nothing that a grade reads.
+Nothing here changes a grade.
 """

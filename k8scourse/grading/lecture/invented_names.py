@@ -6,6 +6,7 @@ not know is therefore replaced, unless it looks like a typing error, which may b
 
 import re
 from collections.abc import Callable, Iterator, Sequence
+from pathlib import PurePosixPath
 
 from k8scourse.grading.lecture.names import LATIN
 from k8scourse.kube.machinery.text import edit_distance
@@ -55,9 +56,11 @@ class InventedNames:
 
     def __init__(self, actions: Sequence[Action], known_text: Callable[[], str]) -> None:
         typed = "\n".join(action.text for action in actions if action.kind != "choose")
-        places = " ".join([*_name_places(typed), *(action.target for action in actions if action.kind != "choose")])
+        paths = [action.target for action in actions if action.kind != "choose"]
+        places = " ".join([*_name_places(typed), *paths])
         words = {word for word in _latin_words(places) if len(word) >= _MIN_LENGTH}
         words -= _COMMON | _latin_words(" ".join(_SYNTAX.findall(typed)))
+        words -= _latin_words(" ".join(PurePosixPath(path).suffix for path in paths))
         other_scripts = set(_OTHER_WORD.findall(f"{typed} {places}"))
         patterns = []
         if words or other_scripts:

@@ -54,6 +54,7 @@ def given_text(task: Task, variant: Variant) -> str:
     """Return the texts, files and solutions of a task, whose words no learner has made up."""
     instance = task.instance(variant)
     given = [instance.text, *(goal.text for goal in instance.goals), instance.starter, instance.files, variant.values]
+    given += [part.file_name for part in task.parts]
     return json.dumps([*given, task.correct_answers(variant)], default=str, ensure_ascii=False).replace("\\n", " ")
 
 

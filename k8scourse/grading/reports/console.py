@@ -11,7 +11,6 @@ from rich.table import Table
 from rich.text import Text
 
 from k8scourse.grading.classroom.roster import People
-from k8scourse.grading.execution.grader import GradingEntry
 from k8scourse.grading.gradebook.history import GradebookChange
 from k8scourse.grading.numbers import format_number
 from k8scourse.grading.reports.class_scores import MEAN_NOTE, ExerciseStatistics
@@ -31,12 +30,12 @@ _WIDTH = 120
 """The table width in characters when the output is not a terminal."""
 
 
-def with_progress(entries: Iterable[GradingEntry], total: int) -> Iterator[GradingEntry]:
+def with_progress[T](entries: Iterable[T], total: int, activity: str = "Grading") -> Iterator[T]:
     """Yield *entries*, showing a progress bar if standard error is a terminal."""
     console = Console(stderr=True)
-    columns = (TextColumn("Grading"), BarColumn(), MofNCompleteColumn(), TimeRemainingColumn())
+    columns = (TextColumn(activity), BarColumn(), MofNCompleteColumn(), TimeRemainingColumn())
     with Progress(*columns, console=console, disable=not sys.stderr.isatty(), transient=True) as progress:
-        task = progress.add_task("Grading", total=total)
+        task = progress.add_task(activity, total=total)
         for entry in entries:
             yield entry
             progress.advance(task)

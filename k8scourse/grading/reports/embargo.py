@@ -5,7 +5,7 @@ from dataclasses import replace
 from datetime import datetime
 
 from k8scourse.grading.classroom.accounts import Account
-from k8scourse.grading.classroom.policy import GradingPolicy
+from k8scourse.grading.classroom.policy import GradingPolicy, end_of_period
 from k8scourse.grading.classroom.written import GradedItem
 from k8scourse.grading.execution.grader import GradingEntry
 from k8scourse.grading.gradebook.answer_keys import has_answer_key
@@ -43,11 +43,23 @@ class Embargo:
         for entry in listed:
             if _group_of(entry) in groups or (shares_variants and not with_time.isdisjoint(entry.learner.team)):
                 self._waiting.add(entry.learner.id)
+        self._items = [item.id for item in items]
+        self._with_deadline = {entry.learner.id for entry in listed if _end_of_grace(entry, rules)}
+        self._is_closed = not self._waiting and all(_is_refused(entry, rules, now) for entry in listed)
         self._with_key = {item.id: item for item in items if has_answer_key(item)}
 
     def withholds_report(self, learner: str) -> bool:
         """Return whether a report would tell a learner more than Check does, while they can still use it."""
         return bool(self._with_key) and learner in self._waiting
+
+    def open_exercises(self, learner: str) -> list[str]:
+        """Return the exercises about which a learner's report may tell more than Check does.
+
+        Without a deadline, learners hand in again after reading their report, so it tells no more than it has to.
+        """
+        if learner in self._waiting:
+            return []
+        return self._items if learner in self._with_deadline else list(self._with_key)
 
     def revealed_keys(self, record: LearnerGrades) -> dict[str, list[Grade]]:
         """Return a learner's attempts at the exercises whose answer keys their report has."""
@@ -60,6 +72,16 @@ class Embargo:
             if item and (has_results or (isinstance(item, Exam) and grade.status != "missing")):
                 attempts[grade.exercise] = [replace(attempt, result=None) for attempt in record.attempts(grade)]
         return attempts
+
+    def without_early_fixes(self, record: LearnerGrades) -> LearnerGrades:
+        """Remove the tested fixes while late work could earn points with them. `answer_keys` guards the others."""
+        if self._is_closed:
+            return record
+
+        def shown(grades: Iterable[Grade]) -> tuple[Grade, ...]:
+            return tuple(grade if grade.exercise in self._with_key else _without_fixes(grade) for grade in grades)
+
+        return replace(record, grades=shown(record.grades), earlier=shown(record.earlier))
 
     def without_early_comments(self, grades: FinalGrades) -> FinalGrades:
         """Remove the comments of a learner who can still hand in, because a comment may have the solution."""
@@ -91,8 +113,31 @@ def placeholder(name: str) -> str:
 
 
 def _has_time(entry: GradingEntry, rules: GradingPolicy, now: datetime) -> bool:
-    end = rules.deadline(entry.learner, entry.standing.extension).end_of_grace
+    end = _end_of_grace(entry, rules)
     return end is not None and now <= end
+
+
+def _is_refused(entry: GradingEntry, rules: GradingPolicy, now: datetime) -> bool:
+    """Return whether work that a learner handed in now would earn nothing."""
+    deadline = rules.deadline(entry.learner, entry.standing.extension)
+    if deadline.due is None or deadline.late is None or deadline.late.refused_after is None:
+        return False
+    return now > end_of_period(deadline.due.astimezone(deadline.zone), deadline.late.refused_after)
+
+
+def _without_fixes(grade: Grade) -> Grade:
+    if grade.result is None:
+        return grade
+    goals = []
+    for goal in grade.result["goals"]:
+        diagnosis = goal.get("diagnosis") or {}
+        withheld = {"diagnosis": {**diagnosis, "remedy": [], "is_correction": False}}
+        goals.append(goal | withheld if diagnosis.get("is_correction") else goal)
+    return replace(grade, result={**grade.result, "goals": goals})
+
+
+def _end_of_grace(entry: GradingEntry, rules: GradingPolicy) -> datetime | None:
+    return rules.deadline(entry.learner, entry.standing.extension).end_of_grace
 
 
 def _group_of(entry: GradingEntry) -> Account | None:

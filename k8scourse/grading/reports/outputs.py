@@ -16,6 +16,7 @@ from k8scourse.grading.gradebook.book import Gradebook
 from k8scourse.grading.gradebook.comments_file import COMMENTS_FILE, GroupComments, read_comments, with_group_comments
 from k8scourse.grading.gradebook.overrides_file import Overrides
 from k8scourse.grading.reports.class_scores import ExerciseStatistics, class_statistics
+from k8scourse.grading.reports.console import with_progress
 from k8scourse.grading.reports.embargo import Embargo, placeholder
 from k8scourse.grading.reports.exports import (
     ANSWERS_FILE,
@@ -122,12 +123,13 @@ class Outputs:
         texts = [item.version for item in self.exercises if isinstance(item, WrittenQuestion)]
         texts += [f"{item.grading_digest} {item.assigned}" for item in self.exercises if isinstance(item, Task)]
         tasks = digest(texts)
-        for record, marks in self.scores_and_grades():
+        for record, marks in with_progress(self.scores_and_grades(), len(self.people), "Writing the reports"):
             name, person = file_name(record.learner), self.people[record.learner]
             page = folder / f"{name}.html"
             # Each page ends with a digest of its inputs, so that unchanged pages need not be rendered again.
             shown = self.embargo.withholds_report(record.learner), repr(self.embargo.without_early_comments(marks))
-            inputs = [build_id(), tasks, record.to_dict(), person.name, record.answers, shown]
+            inputs = [build_id(), tasks, self.embargo.without_early_fixes(record).to_dict(), person.name]
+            inputs += [record.answers, shown]
             inputs.append(repr(self._decisions_about(record.learner)))
             fingerprint = f"<!-- {digest(inputs)} -->\n"
             if not _ends_with(page, fingerprint):
@@ -145,6 +147,7 @@ class Outputs:
         if self.embargo.withholds_report(record.learner):
             return placeholder(person.name or person.id)
         shown = self.embargo.without_early_comments(marks)
+        record = self.embargo.without_early_fixes(record)
         return report(record, person, self.titles, shown, self._decisions_about(record.learner))
 
     def _decisions_about(self, learner: str) -> Decisions:

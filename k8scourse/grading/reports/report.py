@@ -17,7 +17,7 @@ from k8scourse.grading.scores.grades import Grade, LearnerGrades, RejectedFile
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.tasks.handout import variant_id
 from k8scourse.tasks.model import Task
-from k8scourse.tasks.variants import SELF_STUDY, without_variables
+from k8scourse.tasks.variants import SELF_STUDY
 from k8scourse.views.drawing.style_sheets import minify
 
 _Goals = Sequence[Mapping[str, Any]]
@@ -103,7 +103,6 @@ def _causes(grade: Grade, result: Mapping[str, Any], item: GradedItem | None) ->
     if result["penalty"]:
         yield element("p", f"A broken rule cost {pluralize(result['penalty'], 'point')}.")
     yield from (problem_block(note) for note in result["notes"] if note["kind"] != "remark")
-    yield from map(_misconception, grade.misconceptions)
 
 
 def _awaited(missed: _Goals, waiting: _Goals, grade: Grade, item: GradedItem | None) -> _Goals:
@@ -220,12 +219,6 @@ def _section(grade: Grade, exercises: Mapping[str, GradedItem], answers: Mapping
         element("p", prose(grade.remark)) if grade.remark else None,
         details,
         aria_labelledby=anchor,
-    )
-
-
-def _misconception(text: str) -> Html:
-    return element(
-        "p", element("strong", "This mistake often comes from a false belief: "), prose(without_variables(text))
     )
 
 

@@ -2,12 +2,13 @@
 
 import re
 from collections import Counter, defaultdict
-from collections.abc import Container, Iterable, Sequence
+from collections.abc import Container, Iterable, Mapping, Sequence
 
-from k8scourse.checking.wording.listings import Line, Listing
+from k8scourse.checking.wording.listings import Line
 from k8scourse.content.questions import Prediction, Question
 from k8scourse.grading.gradebook.comments_file import GroupComment, GroupComments
 from k8scourse.grading.html import Html, element, prose, table
+from k8scourse.grading.lecture.example import Example
 from k8scourse.grading.reports.class_scores import MEAN_NOTE, ExerciseStatistics
 from k8scourse.grading.review.assignment import AssignmentReview, Place
 from k8scourse.grading.review.class_study import ClassResults
@@ -22,11 +23,10 @@ from k8scourse.views.drawing.markup import Child, fragment
 
 TITLE = "What the class found hard"
 
-_NO_GROUP = "No mistake was recognized in the work of more than one learner."
+_NO_GROUP = "No two learners' work has failed in the same way."
 _PLACES: dict[GoalPlace, str] = {
     "met": "Met",
-    "group": "A mistake above",
-    "other": "Other",
+    "group": "In a row above",
     "not begun": "Not begun",
     "not checked": "Not checked",
 }
@@ -89,100 +89,72 @@ def _outdated(site: Site, review: AssignmentReview) -> Html | None:
 def _mistakes(site: Site, review: AssignmentReview, results: ClassResults) -> Html:
     stories, ranked, folded = results.findings
     comments = review.group_comments()
-    earlier = _earlier_keys(comments, [*ranked, *folded])
-    rows = {(group.task.id, key) for group in (*ranked, *folded) for key in (group.mistake.key, earlier.get(group))}
+    keys = results.comment_keys(comments)
+    own = {group: comments.get(key, GroupComment()) for group, key in keys.items()}
 
     def entries(groups: Iterable[Group]) -> Html:
-        items = [_group(site, results, group, comments, earlier.get(group, "")) for group in groups]
-        return element("ol", items, class_="mistakes")
+        return element("ol", [_group(site, results, group, own[group]) for group in groups], class_="mistakes")
 
     content: list[Child] = [entries(ranked) if ranked else element("p", _NO_GROUP)]
     if folded:
         summary = element("summary", element("b", f"{len(folded)} more:"), " rarer mistakes and typing errors")
         content.append(element("details", summary, entries(folded), class_="folded"))
-    content.append(_earlier_comments(site, comments, rows))
+    content.append(_earlier_comments(site, comments, set(keys.values())))
     if damaged := sum(not story.is_complete for story in stories):
         text = (
             f"The history of {pluralize(damaged, 'answer')} could not be replayed in full, so a count may be too low."
         )
         content.append(element("p", text, class_="warning"))
     if unexplained := sum(lacks_explanation(story.work.grade) for story in stories):
-        text = f"The grades have no explanation for {pluralize(unexplained, 'answer')}, counted under Other below."
+        text = f"The grades have no evidence for {pluralize(unexplained, 'answer')}, so a row may mix several mistakes."
         content.append(element("p", f"{text} If an earlier release wrote them, grade again.", class_="warning"))
-    content.append(_goals(results, comments))
+    content.append(_goals(results, own))
     return element("section", element("h2", "Mistakes, including those that were corrected"), content, tabindex="0")
-
-
-def _earlier_keys(comments: GroupComments, groups: Sequence[Group]) -> dict[Group, str]:
-    """Find the rows of comments whose keys an update has changed: each is the only one with exactly their learners."""
-    rows: defaultdict[tuple[str, frozenset[str]], list[Group]] = defaultdict(list)
-    stray = {key: comment for key, comment in comments.items() if comment.text}
-    for group in groups:
-        if stray.pop((group.task.id, group.mistake.key), None) is None:
-            rows[group.task.id, frozenset(group.learners)].append(group)
-    keys: defaultdict[tuple[str, frozenset[str]], list[str]] = defaultdict(list)
-    for (task, mistake), comment in stray.items():
-        keys[task, frozenset(comment.learners)].append(mistake)
-    return {rows[who][0]: keys[who][0] for who in keys if len(rows[who]) == len(keys[who]) == 1}
 
 
 def _earlier_comments(site: Site, comments: GroupComments, rows: Container[tuple[str, str]]) -> Html | None:
     """Render the comments whose rows are gone, because the hand-ins or this program have changed."""
     items = []
     for (task, mistake), comment in comments.items():
-        if comment.text and (task, mistake) not in rows:
+        if (comment.text or comment.headline) and (task, mistake) not in rows:
             action = site.url("statistics", task=task, mistake=mistake, earlier=1)
-            title = element(
-                "h3", element("span", "About "), element("q", prose(comment.headline or comment.about or task))
-            )
-            items.append(element("li", title, _comment_form(action, comment.learners, comment)))
-    summary = element("summary", element("b", pluralize(len(items), "earlier comment")), ", still in the reports")
+            title = element("h3", prose(comment.headline or comment.about or task))
+            form = _comment_form(action, comment.learners, comment) if comment.text else None
+            items.append(element("li", title, form))
+    note = ". They belong to no row any more, but the comments still reach their learners."
+    summary = element("summary", element("b", f"Your earlier comments and headlines: {len(items)}"), note)
     return element("details", summary, element("ol", items, class_="mistakes"), class_="folded") if items else None
 
 
-def _group(site: Site, results: ClassResults, group: Group, comments: GroupComments, earlier_key: str) -> Html:
-    comment = comments.get((group.task.id, group.mistake.key), GroupComment())
+def _group(site: Site, results: ClassResults, group: Group, comment: GroupComment) -> Html:
     count, unsolved = len(group.learners), len(group.unsolved)
-    is_lower_bound = any(map(group.may_be_hidden_in, results.findings.stories))
-    question = (
-        [" · ", prose(group.mistake.text)] if group.mistake.misconception and group.mistake.kind == "choice" else None
-    )
     dots = [element("i", class_="corrected")] * (count - unsolved) + [element("i")] * unsolved
     tally = element(
         "div",
-        element("p", element("b", count), f" of {results.answered(group.task)}"),
-        element("p", "at least", class_="bound") if is_lower_bound else None,
+        element("p", element("b", count), f" of {results.graded.handed_in}"),
         element("div", dots, class_="dots", aria_hidden="true") if count <= _MAX_DOTS else None,
         [element("p", text) for text in _progress(group)],
         class_="tally",
     )
     address = {"task": group.task.id, "mistake": group.mistake.key}
     show = element("a", "▶ Show the class", href=site.url("show", **address), class_="primary")
-    if earlier_key:
-        address["replaces"] = earlier_key
-        comment = comments[group.task.id, earlier_key]
     form = _comment_form(site.url("statistics", **address), group.learners, comment)
-    has_authors_fix = group.example and group.example["fix"] and group.example["fix_source"] == "solution"
-    source = " · The lines are from the author's example" if has_authors_fix else None
+    headline = comment.headline or group.headline
+    goal = None if group.goal in headline else [" · ", group.goal_label, prose(group.goal)]
     return element(
         "li",
-        element("h3", _headline(results, group, comments)),
-        element("p", group.task.title, question, source, class_="context"),
+        element("h3", prose(headline)),
+        element("p", group.task.title, goal, class_="context"),
         tally,
-        _fix_in_brief(group.example["fix"]) if group.example else None,
+        _example_in_brief(group.shown.example) if group.shown else None,
         element("div", show, form, class_="actions"),
         id=group.anchor,
     )
 
 
-def _headline(results: ClassResults, group: Group, comments: GroupComments) -> Child:
-    own = comments.get((group.task.id, group.mistake.key), GroupComment()).headline
-    headline = prose(own or results.headline(group))
-    if group.mistake.misconception:
-        return [element("span", "False belief: "), element("q", headline)]
-    if len(group.learners) > 1 and group.mistake.kind != "choice" and not own:
-        return [element("span", "For example: "), headline]  # A draft has one learner's values.
-    return headline
+def question_for_class(example: Example) -> Html:
+    """Render the misconception behind an example. It is a question, because nobody knows what a learner believed."""
+    return element("p", "True or false? ", element("q", prose(example["belief"])), class_="question")
 
 
 def _progress(group: Group) -> list[str]:
@@ -193,9 +165,12 @@ def _progress(group: Group) -> list[str]:
     return lines if group.unsolved == group.uncorrected else [*lines, f"Goal not met: {len(group.unsolved)}"]
 
 
-def _fix_in_brief(listings: Sequence[Listing]) -> Html | None:
-    lines = [line for _, _, own in listings for line in own if line[0] in _SIGNS]
-    return diff(lines[:_MAX_FIX_LINES] + [_GAP] * (len(lines) > _MAX_FIX_LINES)) if lines else None
+def _example_in_brief(example: Example) -> Html:
+    lines = [line for part in example["fix"] if not isinstance(part, str) for line in part[2] if line[0] in _SIGNS]
+    if len(lines) > _MAX_FIX_LINES:
+        lines = [*lines[:_MAX_FIX_LINES], _GAP]
+    fix = element("p", "The fix of one example:", class_="context"), diff(lines)
+    return element("div", question_for_class(example) if example["belief"] else None, fix if lines else None)
 
 
 def diff(lines: Iterable[Sequence]) -> Html:
@@ -235,19 +210,17 @@ def _comment_form(action: str, learners: Sequence[str], comment: GroupComment) -
 # Goals
 
 
-def _goals(results: ClassResults, comments: GroupComments) -> Html | None:
+def _goals(results: ClassResults, comments: Mapping[Group, GroupComment]) -> Html | None:
     """Render a table for each task, in which every row adds up to the learners who had that goal."""
-    groups = {(one.task.id, one.mistake.key): one for one in (*results.findings.ranked, *results.findings.folded)}
+    groups = results.groups
     rows: defaultdict[Task, list[Html]] = defaultdict(list)
     for goal in results.graded.goals:
-        keys = Counter(one.mistake.key for one in goal.outcomes.values() if one.mistake and one.place == "group")
+        keys = Counter(one.key for one in goal.outcomes.values() if one.place == "group")
         reasons: list[Child] = []
         for key, count in keys.most_common():
             group = groups[goal.task.id, key]
-            link = element("a", _headline(results, group, comments), href=f"#{group.anchor}")
+            link = element("a", prose(comments[group].headline or group.headline), href=f"#{group.anchor}")
             reasons.append(element("li", element("b", count), " ", link))
-        for text, count in results.observations(goal).most_common():
-            reasons.append(element("li", element("b", count), " Other: ", prose(text)))
         rows[goal.task].append(_goal_row(goal, reasons))
     tables = [table(task.title, ("Goal", *_PLACES.values()), own) for task, own in rows.items()]
     note = (

@@ -1,12 +1,10 @@
 """Collects everything that the class's page shows, in the background, and keeps it until the class is graded again."""
 
-import json
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from concurrent.futures import Future, ThreadPoolExecutor
 from contextlib import closing, suppress
 from dataclasses import dataclass, field
-from functools import cached_property
 from pathlib import Path
 from typing import NamedTuple, TypeVar
 
@@ -16,17 +14,18 @@ from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.execution.cache import SqliteResultCache
 from k8scourse.grading.execution.workers import WorkerPool
 from k8scourse.grading.gradebook import history
-from k8scourse.grading.lecture.example import Example
-from k8scourse.grading.lecture.names import NameFilter, given_text, name_words, names_in
+from k8scourse.grading.gradebook.comments_file import GroupComments
+from k8scourse.grading.lecture.names import NameFilter, name_words
 from k8scourse.grading.review.assignment import AssignmentReview, ReviewSettings, UnknownAnswerError
 from k8scourse.grading.review.goal_accounts import GoalAccount, account_for_goals
-from k8scourse.grading.review.survey import Findings, GradedWork, Group, Survey
+from k8scourse.grading.review.survey import Findings, GradedWork, Group, Shown, Survey
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
 from k8scourse.grading.submissions.discovery import Submission, read_file
 from k8scourse.grading.submissions.notebooks import UnreadableNotebookError
 from k8scourse.grading.submissions.work_folders import WorkFolders, saved_attempt
 from k8scourse.tasks.model import Task
 from k8scourse.tasks.receipt import log_checksum
+from k8scourse.upgrades.course_folder import stored_comment_keys
 
 T = TypeVar("T")
 
@@ -44,7 +43,7 @@ class GradedClass(NamedTuple):
         handed_in: The number of those who have handed in anything.
         may_continue: For each task, the number of learners who lack points, and whose deadline has not passed.
         losses: The grades that lack points, by learner, including those of work that is due and was never begun.
-        examples: The learner whose work the teacher has chosen to show, by task and key of the mistake.
+        examples: The source of the example that the teacher has chosen, by task and key of the mistake.
         goals: How those who have handed in anything stand at each goal.
     """
 
@@ -120,45 +119,23 @@ class ClassResults:
     votes: dict[Prediction, Counter[str]] = field(default_factory=dict)
     explanations: dict[Question, list[tuple[str, int]]] = field(default_factory=dict)
 
-    def find(self, task: str, mistake: str) -> tuple[ClassResults, Group]:
-        """Return these results and one of their groups. Raises UnknownAnswerError."""
-        for group in (*self.findings.ranked, *self.findings.folded):
-            if (group.task.id, group.mistake.key) == (task, mistake):
-                return self, group
-        raise UnknownAnswerError("nobody has made this mistake in the latest hand-ins")
+    @property
+    def groups(self) -> dict[tuple[str, str], Group]:
+        """All groups, by the ID of their task and their key."""
+        return {(one.task.id, one.mistake.key): one for one in (*self.findings.ranked, *self.findings.folded)}
 
-    def answered(self, task: Task) -> int:
-        """Return the number of learners who have handed in work on a task."""
-        return sum(work.task.id == task.id for work in self.graded.works)
+    def find(self, task: str, mistake: str) -> Group:
+        """Return a group. Raises UnknownAnswerError."""
+        if (task, mistake) not in self.groups:
+            raise UnknownAnswerError("nobody has made this mistake in the latest hand-ins")
+        return self.groups[task, mistake]
 
-    def headline(self, group: Group) -> str:
-        """Return the author's misconception, or else a draft without names."""
-        mistake = group.mistake
-        if mistake.misconception or mistake.kind == "choice":
-            return mistake.misconception or mistake.text
-        if group.example:
-            return group.example["text"]  # It comes from work whose names were replaced before the replay.
-        first = group.occurrences[0].story.work
-        typed = [(one.state.log, one.story.work.answers) for one in group.occurrences]
-        return self._without_names(mistake.text, first, typed)
-
-    def observations(self, goal: GoalAccount) -> Counter[str]:
-        """Count what was observed, without names, in the work that fails a goal and belongs to no group."""
-        texts: Counter[str] = Counter()
-        for work in self.graded.works:
-            outcome = goal.outcomes.get(work.learner) if work.task.id == goal.task.id else None
-            if outcome and outcome.place == "other" and outcome.mistake and outcome.mistake.text:
-                texts[self._without_names(outcome.mistake.text, work, work.answers)] += 1
-        return texts
-
-    @cached_property
-    def _name_words(self) -> set[str]:
-        return name_words(self.graded.people.values())
-
-    def _without_names(self, text: str, work: GradedWork, typed: object) -> str:
-        """Hide the names of the class that are in what learners have *typed*. Any other is an ordinary word."""
-        names = names_in(json.dumps(typed, ensure_ascii=False), self._name_words)
-        return NameFilter(names, given_text(work.task, work.task.variant(work.grade.variant))).hide(text)
+    def comment_keys(self, comments: GroupComments) -> dict[Group, tuple[str, str]]:
+        """Return the key under which the *comments* have the entry of each group, or would have it."""
+        groups = self.groups
+        readers = {key: comment.learners for key, comment in comments.items()}
+        stored = stored_comment_keys(readers, {key: group.learners for key, group in groups.items()})
+        return {group: stored.get(key, key) for key, group in groups.items()}
 
 
 class ClassStudy:
@@ -193,7 +170,7 @@ class ClassStudies:
         self._jobs = jobs
         self._studies: dict[Path, ClassStudy] = {}
         self._thread = ThreadPoolExecutor(1, thread_name_prefix="study")
-        self._picture_pool = WorkerPool(1)
+        self._example_pool = WorkerPool(1)
 
     def start(self, graded: GradedClass) -> ClassStudy:
         """Return the study of a class, which begins now unless it is running or has succeeded."""
@@ -205,27 +182,27 @@ class ClassStudies:
             study = self._studies[graded.settings.out] = ClassStudy(graded, self._jobs, self._thread)
         return study
 
-    def example(self, results: ClassResults, group: Group, learner: str) -> Future[Example | None]:
-        """Begin to build a group's example with its pictures. *learner* is the teacher's choice, or ""."""
-        return self._submit(results, lambda survey: survey.example(group, learner, has_pictures=True))
+    def example(self, results: ClassResults, group: Group, chosen: str) -> Future[Shown | None]:
+        """Begin to build a group's example. *chosen* is the source that the teacher has chosen, or ""."""
+        return self._submit(results, lambda survey: survey.example(group, chosen))
 
-    def next_example(self, results: ClassResults, group: Group, learner: str) -> Future[str]:
-        """Begin to find the learner whose work is the example after that of *learner*, or after the first one."""
-        return self._submit(results, lambda survey: survey.next_example(group, learner))
+    def next_example(self, results: ClassResults, group: Group, chosen: str) -> Future[str]:
+        """Begin to find the source of the example after that one."""
+        return self._submit(results, lambda survey: survey.next_example(group, chosen))
 
     def _submit(self, results: ClassResults, question: Callable[[Survey], T]) -> Future[T]:
         def ask() -> T:
             with closing(SqliteResultCache(results.graded.settings.out / CACHE_FILE)) as cache:
-                return question(Survey(self._picture_pool, 1, cache, name_words(results.graded.people.values())))
+                return question(Survey(self._example_pool, 1, cache, name_words(results.graded.people.values())))
 
         return self._thread.submit(ask)
 
     def close(self) -> None:
         """Stop all workers."""
-        for pool in (self._picture_pool, *(study.pool for study in self._studies.values())):
+        for pool in (self._example_pool, *(study.pool for study in self._studies.values())):
             pool.interrupt()
         self._thread.shutdown(cancel_futures=True)
-        self._picture_pool.close()
+        self._example_pool.close()
 
 
 def _read(path: Path) -> bytes | None:

@@ -4,18 +4,18 @@ from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass, field
 from typing import Any, Literal, NamedTuple
 
-from k8scourse.grading.lecture.mistakes import Mistake
+from k8scourse.grading.lecture.mistakes import Mistake, keyed
 from k8scourse.grading.scores.grades import Grade
 from k8scourse.tasks.model import Task
 
-GoalPlace = Literal["met", "group", "other", "not begun", "not checked"]
+GoalPlace = Literal["met", "group", "not begun", "not checked"]
 
 
 class Outcome(NamedTuple):
-    """How one learner stands at one goal. The `mistake` of a group has its key, and any other may have a text."""
+    """How one learner stands at one goal. Only a `group` has the `key` of its row."""
 
     place: GoalPlace
-    mistake: Mistake | None = None
+    key: str = ""
 
 
 @dataclass
@@ -31,19 +31,16 @@ class GoalAccount:
 
 
 def stored_mistakes(grade: Grade) -> list[Mistake]:
-    """Return the mistakes that the grader has found. A goal that fails because of an earlier one has its mistake."""
+    """Return the mistakes that the grader has found. Failed goals without evidence are alike in only that."""
     result = grade.result or {}
+    stored = [Mistake(*entry) for entry in result.get("mistakes", ())]
+    by_goal = {mistake.goal: mistake for mistake in stored}
     # The instructor may have accepted a repair since.
-    failed = {goal["id"] for goal in result.get("goals", ()) if goal["verdict"] == "failed"}
-    by_goal: dict[str, Mistake] = {}
-    mistakes = []
-    for entry in result.get("mistakes", ()):
-        mistake = Mistake(*entry)
-        if mistake.goal in failed:
-            mistake = by_goal.get(mistake.follows, mistake)._replace(goal=mistake.goal)
-            by_goal[mistake.goal] = mistake
-        if mistake.goal in failed or not mistake.goal:
-            mistakes.append(mistake)
+    failed = [goal["id"] for goal in result.get("goals", ()) if goal["verdict"] == "failed"]
+    mistakes = [by_goal.get(goal) or keyed("goal", goal, "", goal) for goal in failed]
+    mistakes += [mistake for mistake in stored if not mistake.goal]
+    if result.get("problem") and grade.earned is not None and not mistakes:
+        return [keyed("slip", "", "", result["problem"]["kind"])]
     return mistakes
 
 
@@ -82,6 +79,4 @@ def _outcome(goal: Mapping[str, Any], grade: Grade, mistakes: Mapping[str, Mista
     if goal["verdict"] != "failed" and (not problem or grade.earned is None):
         return Outcome("not checked")
     mistake = mistakes.get(goal["id"] if goal["verdict"] == "failed" else "")
-    if mistake and mistake.key:
-        return Outcome("group", mistake)
-    return Outcome("not begun" if mistake and mistake.kind == "not begun" else "other", mistake)
+    return Outcome("group", mistake.key) if mistake and mistake.key else Outcome("not begun")

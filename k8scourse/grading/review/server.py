@@ -13,7 +13,7 @@ from contextlib import suppress
 from dataclasses import replace
 from functools import lru_cache, partial
 from importlib import resources
-from typing import Any
+from typing import Any, NamedTuple
 
 from tornado.httpserver import HTTPServer
 from tornado.iostream import StreamClosedError
@@ -34,12 +34,11 @@ from k8scourse.grading.review.class_study import ClassResults, ClassStudies, gra
 from k8scourse.grading.review.grade_form import parse_deduction, parse_form, parse_percent, parse_time_form
 from k8scourse.grading.review.layout import Site
 from k8scourse.grading.review.overview import GRADE_FILES, overview_page
-from k8scourse.grading.review.projector_page import default_headline, projector_page
+from k8scourse.grading.review.projector_page import projector_page
 from k8scourse.grading.review.survey import Group
 from k8scourse.grading.sanitize import printable
 from k8scourse.grading.scores.final_grades import UNKNOWN_TIME
 from k8scourse.tasks.model import Task
-from k8scourse.widgets.bundle import picture_styles, read_chunk
 
 MAX_BODY_BYTES = 256 * 1024
 _PROGRESS_SECONDS = 0.5
@@ -162,10 +161,7 @@ class _Launch(_Handler):
 class _Asset(_Handler):
     def get(self, _token: str, name: str, suffix: str) -> None:
         self.set_header("Content-Type", f"text/{'css' if suffix == 'css' else 'javascript'}; charset=UTF-8")
-        if name == "projector":
-            script, sheet = read_chunk(name) or (b"", b"")
-            self.write(picture_styles().encode() + sheet if suffix == "css" else script)
-        elif (file := resources.files("k8scourse.grading.review").joinpath(f"{name}.{suffix}")).is_file():
+        if (file := resources.files("k8scourse.grading.review").joinpath(f"{name}.{suffix}")).is_file():
             self.write((style() if (name, suffix) == ("review", "css") else "") + file.read_text("utf-8"))
         else:
             raise HTTPError(404)
@@ -211,14 +207,31 @@ class _Overview(_Page):
         await self.show(partial(overview_page, self.site, self.review, saved=bool(self.parameter("saved"))))
 
 
+class _Row(NamedTuple):
+    """A group, with what the teacher has added to it and the key under which that is stored."""
+
+    results: ClassResults
+    group: Group
+    saved: GroupComment
+    stored_key: str
+
+
 class _AboutMistakes(_Page):
-    async def group(self) -> tuple[ClassResults, Group] | None:
-        """Return the group that the address names. If that fails, respond with the error and return None."""
+    async def row(self) -> _Row | None:
+        """Return the row that the address names. If that fails, respond with the error and return None."""
         if (graded := await self.attempt(partial(graded_class, self.review))) is None:
             return None
         study = self.server.studies.start(graded)
         await asyncio.wait([asyncio.wrap_future(study.results)])
-        return await self.attempt(lambda: study.results.result().find(self.place.task, self.parameter("mistake")))
+
+        def find() -> _Row:
+            results = study.results.result()
+            group = results.find(self.place.task, self.parameter("mistake"))
+            comments = self.review.group_comments()
+            key = results.comment_keys(comments)[group]
+            return _Row(results, group, comments.get(key, GroupComment()), key[1])
+
+        return await self.attempt(find)
 
     async def edit(self, next_page: str, **fields: Any) -> None:
         """Save a comment, a headline or an example for the mistake that the address names."""
@@ -250,39 +263,33 @@ class _ClassPage(_AboutMistakes):
         text = printable(self.get_body_argument("comment").replace("\r\n", "\n"))
         if self.parameter("earlier"):  # Its row is gone, so it stays with the learners who have it.
             await self.edit(self.site.url("statistics"), text=text)
-        elif found := await self.group():
-            results, group = found
-            page = f"{self.site.url('statistics')}#{group.anchor}"
-            fields = {"text": text, "learners": tuple(group.learners), "about": results.headline(group)}
-            await self.edit(page, replaces=self.parameter("replaces"), **fields)
+        elif row := await self.row():
+            page = f"{self.site.url('statistics')}#{row.group.anchor}"
+            fields = {"text": text, "learners": tuple(row.group.learners), "about": row.group.headline}
+            await self.edit(page, replaces=row.stored_key, **fields)
 
 
 class _Projector(_AboutMistakes):
-    async def saved(self) -> GroupComment | None:
-        """Return what the teacher has added to the mistake. If that fails, respond with the error and return None."""
-        key = self.place.task, self.parameter("mistake")
-        return await self.attempt(lambda: self.review.group_comments().get(key, GroupComment()))
-
     async def get(self, *_: str) -> None:
-        if (found := await self.group()) is None or (saved := await self.saved()) is None:
+        if (row := await self.row()) is None:
             return
-        results, group = found
-        group.example = await asyncio.wrap_future(self.server.studies.example(results, group, saved.example))
-        self.write(projector_page(self.site, results, group, saved.headline))
+        results, group, saved, _key = row
+        shown = await asyncio.wrap_future(self.server.studies.example(results, group, saved.example))
+        self.write(projector_page(self.site, results, group, shown, saved.headline))
 
     async def post(self, *_: str) -> None:
-        if (found := await self.group()) is None or (saved := await self.saved()) is None:
+        if (row := await self.row()) is None:
             return
-        results, group = found
+        results, group, saved, stored_key = row
         page = self.site.url("show", task=group.task.id, mistake=group.mistake.key)
         fields = {}
         if "headline" in self.request.body_arguments:
             headline = printable(self.get_body_argument("headline")).replace("\n", " ")
-            fields["headline"] = "" if headline.split() == default_headline(group).split() else headline
+            fields["headline"] = "" if headline.split() == group.headline.split() else headline
         if "another" in self.request.body_arguments:
             following = self.server.studies.next_example(results, group, saved.example)
             fields["example"] = await asyncio.wrap_future(following)
-        await self.edit(page, **fields)
+        await self.edit(page, replaces=stored_key, **fields)
 
 
 class _Answer(_Page):

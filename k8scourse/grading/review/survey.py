@@ -1,10 +1,14 @@
-"""Groups the mistakes of a class: those that the grader has stored, and those that workers find at earlier Checks."""
+"""Groups the failures of a class: those that the grader has stored, and those that workers find at earlier Checks.
+
+A group is the learners whose work had the same key at any of those moments. If Ada's first Check fails like Bob's
+final answer, they are one group of two, of whom one has corrected it.
+"""
 
 import json
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
-from math import inf
+from functools import partial
 from pathlib import Path
 from typing import Any, NamedTuple, TypeVar
 
@@ -12,9 +16,10 @@ from k8scourse.checking.result import ResultCache
 from k8scourse.grading.execution.worker_requests import Reply, make_study_request
 from k8scourse.grading.execution.workers import WorkerDiedError, WorkerPool, WorkerTimeoutError
 from k8scourse.grading.lecture.example import Example
+from k8scourse.grading.lecture.headlines import common_wording
 from k8scourse.grading.lecture.history import Log
 from k8scourse.grading.lecture.mistakes import Mistake
-from k8scourse.grading.lecture.names import names_in
+from k8scourse.grading.lecture.names import NameFilter, given_text, names_in
 from k8scourse.grading.review.goal_accounts import stored_mistakes
 from k8scourse.grading.sanitize import digest
 from k8scourse.grading.scores.grades import Grade
@@ -30,8 +35,18 @@ MAX_RANKED = 5
 MAX_SECONDS = 6.0
 """The CPU time after which no more of one learner's work on one task is replayed."""
 _MAX_EXAMPLES = 10
-"""The number of learners among whom another example is sought."""
+"""The number of answers among which an example is sought."""
 _MAX_CANDIDATES = 3
+"""The number of examples among which one with a fix is sought."""
+_AUTHORS = "wrong answer "
+_PLAIN_HEADLINES = {
+    "goal": "Not met: {goal}",
+    "choice": "They chose the same wrong option.",
+    "rule": "The answer breaks a rule.",
+    "refusal": "The work was refused before it reached the cluster.",
+    "slip": "The work did not reach the cluster.",
+}
+"""What can be said of learners whose observations differ in more than their values."""
 
 
 class GradedWork(NamedTuple):
@@ -78,10 +93,11 @@ class Story:
 
 
 class Occurrence(NamedTuple):
-    """A mistake in one of a story's states."""
+    """A mistake in one of a story's states, with the `text` of what was observed there."""
 
     story: Story
     position: int
+    text: str = ""
 
     @property
     def state(self) -> State:
@@ -94,18 +110,33 @@ class Occurrence(NamedTuple):
         return len(self.state.mistakes), -len(self.state.met), len(text), text
 
 
+class Shown(NamedTuple):
+    """An example, and its `source` among those of its group."""
+
+    source: str
+    example: Example
+
+    @property
+    def is_authors(self) -> bool:
+        return self.source.startswith(_AUTHORS)
+
+
 @dataclass(eq=False)
 class Group:
-    """The learners who made the same mistake in one task.
+    """The learners whose work failed in the same way in one task.
 
     Attributes:
-        example: Only the largest groups have one before it is shown.
+        headline: What is true of all of them, without names.
+        wrong_answers: The positions of the author's wrong answers that fail in that way too.
+        shown: Only the largest groups have an example before it is asked for.
     """
 
     task: Task
     mistake: Mistake
     occurrences: list[Occurrence] = field(default_factory=list)
-    example: Example | None = None
+    headline: str = ""
+    wrong_answers: list[int] = field(default_factory=list)
+    shown: Shown | None = None
 
     @property
     def anchor(self) -> str:
@@ -120,7 +151,7 @@ class Group:
     @property
     def unsolved(self) -> set[str]:
         """Those of them who still have the mistake, or still miss its goal."""
-        return {one.story.work.learner for one in self.occurrences if self.correction(one) is None}
+        return {one.story.work.learner for one in self.occurrences if not self._is_corrected(one.story)}
 
     @property
     def uncorrected(self) -> set[str]:
@@ -129,28 +160,31 @@ class Group:
         return self.unsolved & {one.story.work.learner for one in final}
 
     @property
-    def candidates(self) -> list[Occurrence]:
-        """The clearest state of each learner, the clearest first."""
-        by_learner: dict[Story, Occurrence] = {}
+    def sources(self) -> dict[str, int | Occurrence]:
+        """The possible examples, the best first: the author's wrong answers, and each learner's clearest state."""
+        sources: dict[str, int | Occurrence] = {f"{_AUTHORS}{one + 1}": one for one in self.wrong_answers}
         for one in sorted(self.occurrences, key=lambda one: one.size):
-            by_learner.setdefault(one.story, one)
-        return list(by_learner.values())
+            sources.setdefault(one.story.work.learner, one)
+        return sources
 
-    def may_be_hidden_in(self, story: Story) -> bool:
-        """Return whether someone who is not counted may have made this mistake behind another one."""
-        if story.work.task.id != self.task.id or any(one.story is story for one in self.occurrences):
-            return False
-        goal = self.mistake.goal
-        is_masked = self.mistake.kind == "goal" and any(one.mistakes and goal not in one.met for one in story.states)
-        return is_masked or not story.is_complete
+    @property
+    def goal(self) -> str:
+        """The words of its goal, without the values that differ between its learners, or ""."""
+        texts = []
+        for work in (one.story.work for one in self.occurrences):
+            goals = (work.grade.result or {}).get("goals", ())
+            texts += [goal["text"] for goal in goals if goal["id"] == self.mistake.goal]
+        return common_wording(texts) or next(iter(texts), "")
 
-    def correction(self, occurrence: Occurrence) -> Log | None:
-        """Return the first state after the learner's last one with this mistake in which its goal is met."""
-        story = occurrence.story
+    @property
+    def goal_label(self) -> str:
+        """What introduces those words."""
+        return "Question: " if self.mistake.kind == "choice" else "Goal: "
+
+    def _is_corrected(self, story: Story) -> bool:
         last = max(one.position for one in self.occurrences if one.story is story)
         goal = self.mistake.goal
-        later = (state.log for state in story.states[last + 1 :] if not goal or goal in state.met)
-        return next(later, story.solved)
+        return story.solved is not None or any(not goal or goal in state.met for state in story.states[last + 1 :])
 
 
 class Findings(NamedTuple):
@@ -186,64 +220,78 @@ class Survey:
 
         Args:
             works: The answers.
-            chosen: The learner whose work the teacher has chosen as the example, by task and key of the mistake.
+            chosen: The source of the example that the teacher has chosen, by task and key of the mistake.
 
         Raises:
             WorkerStartError: If no worker starts.
             WorkerClosedError: If the pool is closed.
         """
-
-        def example_of(group: Group) -> Example | None:
-            return self.example(group, chosen.get((group.task.id, group.mistake.key), ""))
-
         stories = self._each("Replaying the learners' Checks", self._story, works)
-        groups = self._groups(stories)
+        groups = _groups(stories)
+        self._each("Describing the rows", self._describe, groups)
         ranked = [group for group in groups if len(group.learners) > 1][:MAX_RANKED]
-        for group, example in zip(ranked, self._each("Choosing examples", example_of, ranked), strict=True):
-            group.example = example
+        self._each("Choosing examples", partial(self._add_example, chosen), ranked)
         return Findings(stories, ranked, [group for group in groups if group not in ranked])
 
-    def example(self, group: Group, learner: str, *, has_pictures: bool = False) -> Example | None:
-        """Return the author's example, or else that of the chosen *learner*, or else the one with the smallest fix."""
-        if group.mistake.wrong_answer is not None:
-            question = {"wrong_answer": group.mistake.wrong_answer, "has_pictures": has_pictures}
-            return self._ask(group.task, SELF_STUDY, question).get("example")
-        chosen = next((one for one in group.candidates if one.story.work.learner == learner), None)
-        occurrence = chosen or self.with_smallest_fix(group)
-        return occurrence and self._example_of(group, occurrence, has_pictures=has_pictures)
+    def example(self, group: Group, chosen: str) -> Shown | None:
+        """Return the example from the *chosen* source, or else an early one that has a fix."""
+        self._add_wrong_answers(group)
+        if chosen in group.sources and (shown := self._example_from(group, chosen)):
+            return shown
+        found = []
+        for source in list(group.sources)[:_MAX_EXAMPLES]:
+            if shown := self._example_from(group, source):
+                if shown.example["fix"]:
+                    return shown
+                found.append(shown)
+            if len(found) == _MAX_CANDIDATES:
+                break
+        return next(iter(found), None)
 
-    def with_smallest_fix(self, group: Group) -> Occurrence | None:
-        """Return the best of the first few candidates that can be shown without names."""
-        first, *others = group.candidates
-        corrected = [one for one in others if group.correction(one)]
-        sizes = []
-        for one in [first, *(corrected or others)][:_MAX_CANDIDATES]:
-            if example := self._example_of(group, one):
-                if example["has_one_fix"]:
-                    return one
-                sizes.append((sum(len(lines) for _, _, lines in example["fix"]) or inf, one))
-        return min(sizes, key=lambda pair: pair[0])[1] if sizes else None
+    def next_example(self, group: Group, chosen: str) -> str:
+        """Return the source of the next example that looks different from the present one."""
+        present = self.example(group, chosen)
+        if present is None:
+            return ""
+        sources = list(group.sources)
+        position = sources.index(present.source)
+        for source in [*sources[position + 1 :], *sources[:position]][:_MAX_EXAMPLES]:
+            shown = self._example_from(group, source)
+            if shown and shown.example["done"] != present.example["done"]:
+                return source
+        return present.source
 
-    def next_example(self, group: Group, learner: str) -> str:
-        """Return the next learner after *learner*, or after the first example, whose work looks different."""
-        candidates = group.candidates
-        chosen = next((one for one in candidates if one.story.work.learner == learner), None)
-        position = candidates.index(chosen or self.with_smallest_fix(group) or candidates[0])
-        shown = self._example_of(group, candidates[position])
-        following = [*candidates[position + 1 :], *candidates[:position]][:_MAX_EXAMPLES] or candidates
-        for one in following:
-            example = self._example_of(group, one)
-            if example and (shown is None or example["done"] != shown["done"]):
-                return one.story.work.learner
-        return following[-1].story.work.learner
+    def _add_example(self, chosen: Mapping[tuple[str, str], str], group: Group) -> None:
+        group.shown = self.example(group, chosen.get((group.task.id, group.mistake.key), ""))
 
-    def _example_of(self, group: Group, occurrence: Occurrence, *, has_pictures: bool = False) -> Example | None:
-        logs = {"log": occurrence.state.log, "later": group.correction(occurrence) or []}
-        typed = json.dumps(logs, ensure_ascii=False)
-        # A learner who joins the class must not make every example new.
-        names = names_in(typed, self._names)
-        question = {**logs, "key": group.mistake.key, "names": names, "has_pictures": has_pictures}
-        return self._ask(group.task, occurrence.story.work.grade.variant, question).get("example")
+    def _add_wrong_answers(self, group: Group) -> None:
+        positions = range(len(group.task.solution.wrong) if group.task.solution else 0)
+        keys = [self._ask(group.task, SELF_STUDY, {"wrong_answer": position}).get("key") for position in positions]
+        group.wrong_answers = [position for position, key in enumerate(keys) if key == group.mistake.key]
+
+    def _example_from(self, group: Group, source: str) -> Shown | None:
+        origin = group.sources[source]
+        question: dict[str, Any] = {"key": group.mistake.key}
+        if isinstance(origin, int):
+            reply = self._ask(group.task, SELF_STUDY, {**question, "wrong_answer": origin})
+        else:
+            question |= {"log": origin.state.log, "names": self._names_typed([origin])}
+            reply = self._ask(group.task, origin.story.work.grade.variant, question)
+        return Shown(source, reply["example"]) if reply.get("example") else None
+
+    def _names_typed(self, occurrences: Iterable[Occurrence]) -> list[str]:
+        """Return the names of the class that learners have typed. Any other is an ordinary word."""
+        return names_in(json.dumps([one.state.log for one in occurrences], ensure_ascii=False), self._names)
+
+    def _describe(self, group: Group) -> None:
+        clearest = min(group.occurrences, key=lambda one: one.size)
+        seed = clearest.story.work.grade.variant
+        text = common_wording([one.text for one in group.occurrences])
+        if text and group.mistake.kind != "choice":
+            text = self._ask(group.task, seed, {"log": clearest.state.log, "text": text}).get("text", "")
+            names = NameFilter(self._names_typed(group.occurrences), given_text(group.task, group.task.variant(seed)))
+            text = names.hide(text)
+        group.headline = text or _PLAIN_HEADLINES[group.mistake.kind].format(goal=group.goal)
 
     def _each(self, activity: str, function: Callable[[T], R], items: Sequence[T]) -> list[R]:
         results: list[R] = []
@@ -298,33 +346,19 @@ class Survey:
             if "error" in reply:
                 break  # The next state probably begins with the same actions.
             story.states.append(State(log, [Mistake(*mistake) for mistake in reply["mistakes"]], reply["met"]))
-        mistakes = [one for one in stored_mistakes(grade) if one.kind != "not begun"]
+        mistakes = [one for one in stored_mistakes(grade) if one.key]
         if grade.result and (mistakes or not is_solved):
             met = [goal["id"] for goal in grade.result["goals"] if goal["verdict"] == "passed"]
             story.states.append(State(final_log, mistakes, met))
         return story
 
-    def _groups(self, stories: Sequence[Story]) -> list[Group]:
-        alike: dict[tuple[str, str], Group] = {}
-        for story in stories:
-            task = story.work.task
-            for position, state in enumerate(story.states):
-                for mistake in state.distinct_mistakes:
-                    group = alike.setdefault((task.id, mistake.key), Group(task, mistake))
-                    group.occurrences.append(Occurrence(story, position))
-        largest_first = sorted(alike.values(), key=lambda group: -len(group.learners))
-        confirmed = self._each("Finding the causes", self._confirmed, largest_first)
-        groups: dict[tuple[str, str], Group] = {}
-        for tentative, mistake in zip(largest_first, confirmed, strict=True):
-            if mistake:
-                group = groups.setdefault((tentative.task.id, mistake.key), Group(tentative.task, mistake))
-                group.occurrences += tentative.occurrences
-        by_size = sorted(groups.values(), key=lambda group: (-len(group.learners), -len(group.unsolved)))
-        return sorted(by_size, key=lambda group: group.mistake.kind == "slip")
 
-    def _confirmed(self, group: Group) -> Mistake | None:
-        if not group.mistake.is_tentative:
-            return group.mistake
-        clearest = min(group.occurrences, key=lambda one: (one.story.seconds >= MAX_SECONDS, one.size))
-        reply = self._ask_about(clearest.story, {"log": clearest.state.log, "confirm": group.mistake.key})
-        return next((Mistake(*mistake) for mistake in reply.get("mistakes", ())), None)
+def _groups(stories: Sequence[Story]) -> list[Group]:
+    groups: dict[tuple[str, str], Group] = {}
+    for story in stories:
+        task = story.work.task
+        for position, state in enumerate(story.states):
+            for mistake in state.distinct_mistakes:
+                group = groups.setdefault((task.id, mistake.key), Group(task, mistake))
+                group.occurrences.append(Occurrence(story, position, mistake.text))
+    return sorted(groups.values(), key=lambda one: (one.mistake.kind == "slip", -len(one.learners), -len(one.unsolved)))

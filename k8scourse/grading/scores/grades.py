@@ -78,8 +78,6 @@ class Grade:
     """A note for the instructor, for example that the notebook was created for another variant."""
     result: Mapping[str, Any] | None = None
     """The serialized result of checking the answer."""
-    misconceptions: tuple[str, ...] = ()
-    """Misconceptions detected in addition to those in `result`."""
     at: str = ""
     """The submission time in UTC, or "" if unknown."""
     late: bool | None = None
@@ -185,9 +183,7 @@ class LearnerGrades:
 
 
 def _grade(data: Mapping[str, Any]) -> Grade:
-    fields = upgraded_grade(data)
-    fields["misconceptions"] = tuple(fields.get("misconceptions", ()))
-    return Grade(**fields)
+    return Grade(**upgraded_grade(data))
 
 
 def with_waived_goals(result: Mapping[str, Any], waived: Sequence[str]) -> dict[str, Any]:

@@ -59,11 +59,11 @@ def test_several_edited_cells_are_pending_if_the_last_one_loses_points(tmp_path,
     assert (grade_of(grades, PREDICT_ID).status, grade_of(grades, PREDICT_ID).earned) == ("ambiguous", None)
 
 
-def test_what_fails_first_is_the_reason_with_its_line(tmp_path, root, here) -> None:
+def test_what_fails_first_is_the_reason_and_a_missing_field_has_no_line(tmp_path, root, here) -> None:
     entry = submit(tmp_path, answer(PLACE_ID, pod(place(root).variant("self-study").values["app"], selector="")))
     grade = grade_of(grader(root).grade(entry, here))
     assert (grade.earned, grade.points) == (1, 3)
-    assert grade.reason.startswith("place (line 4): ") and grade.reason.endswith("is on the node `n1`.")
+    assert grade.reason.startswith("place: ") and grade.reason.endswith("is on the node `n1`.")
 
 
 def test_the_variant_is_the_rosters_and_never_the_submissions(tmp_path, root, here) -> None:

@@ -27,3 +27,8 @@ from k8scourse.session.actions import Action
 def test_only_invented_names_are_replaced(typed: str, shown: str | None) -> None:
     names = InventedNames([Action("line", typed)], lambda: "The Pod web is the frontend.")
     assert names.rename(typed) == (shown or typed)
+
+
+@pytest.mark.parametrize(("path", "shown"), [("answer.yaml", "answer.yaml"), ("vanya.conf", "name1.conf")])
+def test_a_file_keeps_its_suffix_even_if_no_command_names_it(path: str, shown: str) -> None:
+    assert InventedNames([Action.from_json(["write", path, "a: 1"])], str).rename(path) == shown

@@ -13,6 +13,7 @@ from tests.support.grading.classes import PLACE_ID, hide_a_goal
 from tests.support.grading.downloads import MOODLE_HEADER, NAMES, NUMBERS, Course, download, open_attempt, opened
 
 WITHHELD = "Your report will follow"
+FIX = "With this change"
 EXTENDED = '"Submitted - Extension granted until: 2 January 2031, 9:00 AM"'
 
 
@@ -105,3 +106,21 @@ def test_an_extension_counts_without_a_due_date_and_makes_nobody_late(course, ex
     assert in_archive() == [True, is_withheld]
     assert "late" not in course.attention
     assert ("their extension has no end" in course.attention) == (extension == "3d")
+
+
+@pytest.mark.slow
+def test_a_report_tells_more_after_the_deadline_and_has_the_fix_once_late_work_is_refused(course, monkeypatch) -> None:
+    task = "rbac/revoke-secret-access"
+    course.assignment = {"exercises": [task], "due": "2031-01-02", "late": {"per_day": 10, "refused_after": "7d"}}
+    course.hand_out()
+    work = Path("work").resolve()
+    opened("ada", work)
+    open_attempt(work, task).run("kubectl create configmap first-try")
+    course.submit({"ada/work.zip": hand_in(work, "homework").archive, "ada/timestamp.txt": b"2030-12-31 12:00 UTC"})
+    reports = []
+    for day in (1, 4, 12):
+        monkeypatch.setattr(history, "clock", lambda day=day: datetime(2031, 1, day, tzinfo=UTC))
+        course.grade()
+        reports.append(sent("ada"))
+    assert ["RoleBinding" in report.partition("All exercises")[0] for report in reports] == [False, True, True]
+    assert [FIX in report for report in reports] == [False, False, True]

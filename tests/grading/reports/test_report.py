@@ -1,7 +1,5 @@
 """The learner's grade report."""
 
-from dataclasses import replace
-
 import pytest
 
 from k8scourse.checking.checker import check_answer
@@ -41,10 +39,6 @@ def test_a_pending_grade_has_no_total() -> None:
 
 def test_a_learner_does_not_read_what_the_instructor_should_do() -> None:
     assert "--secret-file" not in page(UNJUDGED) and "course assign" not in page(UNJUDGED)
-
-
-def test_a_report_names_the_misconception_behind_a_mistake() -> None:
-    assert "A Service finds the port." in page(replace(scored(0, 0), misconceptions=("A Service finds the port.",)))
 
 
 def test_words_between_backticks_are_code() -> None:
@@ -112,16 +106,15 @@ def opening(name: str, old: str, new: str) -> str:
     reply = handle_request(make_check_request(task, SELF_STUDY, answers, DEFAULT_MAX_STEPS, explains=True))
     result = reply["result"]
     grade = Grade(task.id, "v", SELF_STUDY, result["points"], result["earned"], "graded", result=result)
-    grade = replace(grade, misconceptions=tuple(reply["misconceptions"]))
     ((record, final),) = with_final_grades([LearnerGrades("ada", (grade,))])
     return (
         report(record, Learner("ada"), {task.id: task}, final, {}).partition("<body")[2].partition("All exercises")[0]
     )
 
 
-def test_a_report_opens_with_the_cause_and_the_belief_behind_a_loss() -> None:
+def test_a_report_opens_with_the_evidence_of_a_loss_and_guesses_at_no_belief() -> None:
     text = opening("concepts/port-on-every-node", "      targetPort: 8080\n", "")
-    assert "<code>targetPort</code>, 80" in text and "port by itself" in text
+    assert "<code>targetPort</code>, 80" in text and "port by itself" not in text
 
 
 def test_the_goals_that_waited_are_one_row_that_says_for_what() -> None:

@@ -5,7 +5,6 @@ import html
 import io
 import re
 import zipfile
-from collections import Counter
 from collections.abc import Callable
 from itertools import count
 from pathlib import Path
@@ -21,8 +20,10 @@ from k8scourse.course.transfer.hand_in import hand_in
 from k8scourse.course.transfer.open_assignment import open_assignment
 from k8scourse.course.working_folder.progress import Progress
 from k8scourse.grading.classroom.roster import Learner
+from k8scourse.grading.execution.cache import LruResultCache
 from k8scourse.grading.gradebook.comments_file import GroupComment, read_comments, write_comments
 from k8scourse.grading.lecture.mistakes import Mistake
+from k8scourse.grading.lecture.names import name_words
 from k8scourse.grading.review import class_study, survey
 from k8scourse.tasks.variants import SELF_STUDY
 from tests.support.grading.downloads import Course
@@ -119,8 +120,7 @@ def test_the_page_counts_learners_and_has_the_rest_of_the_preparation(handed_in)
         page = client.request(client.site.url("statistics")).text
     text = plain(page)
     assert page.count('class="tally"') == 1
-    context = "A Pod from an empty file · The lines are from the author's example"
-    assert f"Visitors find every Pod that runs the shop. {context} 3 of 3 Not corrected: 1" in text
+    assert "3 of 3 Not corrected: 1 True or false? Visitors find every Pod that runs the shop." in text
     assert "3 of 4 have handed in" in text and "3 answered" in text
     assert "A second Pod starts. 1 An error says that the Pod exists. 0 ✓ Nothing. 1" in text
     assert text.count("Scaling copies the database, says ….") == 1 and "(2 learners)" in text
@@ -136,7 +136,7 @@ def test_the_projector_has_no_name_and_warns_about_open_work(handed_in) -> None:
     with reviewing(handed_in) as client:
         page = client.request(first_link(client, r'href="([^"]+/show\?[^"]+)"')).text
     assert not re.search(r"(?i)\b(ada|bob|cyd|kahn|lovelace)\b", page.replace(client.site.token, ""))
-    assert "<img" not in page and page.count("data-frames=") == 2
+    assert "<img" not in page and "What the test saw" in page
     assert "2 learners can still hand in" in plain(page)
     assert re.search(r'class="added">\+ [^<]*app: web', page)
 
@@ -155,12 +155,12 @@ def test_one_comment_reaches_the_group_and_changes_no_points(handed_in) -> None:
     assert Path("grades/homework/final-grades.csv").read_text() == before
 
 
-def with_old_image(container: str, title: str = "Night Prints") -> Callable[[Attempt], None]:
+def with_old_image(container: str) -> Callable[[Attempt], None]:
     """Return the work of a learner whose mistake the task's author has not described."""
 
     def work(attempt: Attempt) -> None:
         manifest = POD.format(label="web", comment="", container=container)
-        attempt.write("pod.yaml", manifest.replace(":2.0", ":1.0").replace("Night Prints", title))
+        attempt.write("pod.yaml", manifest.replace(":2.0", ":1.0"))
         attempt.run("kubectl apply -f pod.yaml")
 
     return work
@@ -170,32 +170,32 @@ def with_old_image(container: str, title: str = "Night Prints") -> Callable[[Att
 def with_draft(course: Course, requests: list[str]) -> Course:
     course.assignment = {"tasks": [TASK]}
     course.hand_out()
-    submit("ada", with_old_image("first", title="X"), why="?")
-    submit("bob", with_old_image("c2"), why="?")
-    submit("cyd", with_old_image("c3-vanya"), why="Scaling copies\n\n\nthe database too.")
+    submit("ada", with_old_image("c1"), why="?")
+    submit("bob", with_old_image("c2-vanya"), why="?")
+    submit("cyd", with_old_image("c3-of-a-longer-name"), why="Scaling copies\n\n\nthe database too.")
     course.grade()
     return course
 
 
 @pytest.mark.fast
-def test_a_draft_shows_the_smallest_fix_and_keeps_the_teachers_headline_and_example(with_draft) -> None:
+def test_a_slide_shows_the_clearest_work_and_keeps_the_teachers_headline_and_example(with_draft) -> None:
     with reviewing(with_draft) as client:
         address = first_link(client, r'href="([^"]+/show\?[^"]+)"')
-        assert "name: c2" in client.request(address).text
+        assert "name: c1" in client.request(address).text
         assert client.request(address, {"headline": "A tag selects the <version>.", "another": ""}).status == 303
     with reviewing(with_draft) as client:
         page = client.request(client.site.url("statistics")).text
         slides = client.request(first_link(client, r'href="([^"]+/show\?[^"]+)"')).text
-    assert "<h3>A tag selects the &lt;version&gt;.</h3>" in page and "author's example" not in plain(page)
-    assert '"cause">A tag selects the &lt;version&gt;.' in slides and "name: c3-name1" in slides
+    assert "<h3>A tag selects the &lt;version&gt;.</h3>" in page and "True or false" not in page
+    assert "<h2>A tag selects the &lt;version&gt;." in slides and "name: c2-name1" in slides
 
 
-def test_an_edited_belief_stays_marked_as_false(handed_in) -> None:
+def test_the_teachers_headline_appears_as_typed_beside_the_authors_example(handed_in) -> None:
     with reviewing(handed_in) as client:
         address = first_link(client, r'href="([^"]+/show\?[^"]+)"')
-        client.request(address, {"headline": "Any label will do."})
-        assert "Not true: <q>Any label will do.</q>" in client.request(address).text
-        assert "False belief: Any label will do." in plain(client.request(client.site.url("statistics")).text)
+        client.request(address, {"headline": "A Service selects by label."})
+        assert "<h2>A Service selects by label.</h2>" in client.request(address).text
+        assert "<h3>A Service selects by label.</h3>" in client.request(client.site.url("statistics")).text
 
 
 def test_explanations_are_folded_and_merged_and_the_empty_ones_come_last(with_draft) -> None:
@@ -225,13 +225,17 @@ def test_another_assignment_neither_shows_nor_clears_a_comment(handed_in) -> Non
     assert comments.items() < read_comments(Path("comments.yaml")).items()
 
 
-def test_a_comment_with_an_earlier_key_is_in_the_row_of_its_learners(handed_in) -> None:
-    write_comments(Path("comments.yaml"), {(TASK, "0123456789ab"): GroupComment("Old words.", ("ada", "bob", "cyd"))})
+def test_nothing_that_a_teacher_wrote_under_an_earlier_key_is_lost(handed_in) -> None:
+    comment = GroupComment("Old words.", ("ada", "bob", "cyd"), headline="Old headline.")
+    only_headline = {(TASK, "ba9876543210"): GroupComment(headline="Another headline.")}
+    write_comments(Path("comments.yaml"), {(TASK, "0123456789ab"): comment, **only_headline})
     with reviewing(handed_in) as client:
-        page = client.request(client.site.url("statistics")).text
-        assert "Old words." in page and "earlier comment" not in page
-        client.request(first_link(client, r'action="([^"]+/statistics\?[^"]+)"'), {"comment": "New words."})
-    assert [comment.text for comment in read_comments(Path("comments.yaml")).values()] == ["New words."]
+        row, _, rest = client.request(client.site.url("statistics")).text.partition("Your earlier comments")
+        assert "Old words." in row and "<h3>Old headline.</h3>" in row and "Another headline." in rest
+        client.request(first_link(client, r'href="([^"]+/show\?[^"]+)"'), {"headline": "New headline."})
+        assert "Old words." in client.request(client.site.url("report", learner="bob")).text
+    stored = read_comments(Path("comments.yaml"))
+    assert set(stored.values()) == {comment._replace(headline="New headline."), *only_headline.values()}
 
 
 def test_a_history_that_has_used_up_its_time_costs_only_its_own_entry(handed_in, requests, monkeypatch) -> None:
@@ -247,18 +251,20 @@ def test_a_history_that_has_used_up_its_time_costs_only_its_own_entry(handed_in,
     with reviewing(handed_in) as client:
         text = plain(client.request(client.site.url("statistics")).text)
     assert "4 of 4" in text and "The history of 1 answer could not be replayed" in text
-    others = 4 + 3 + 1  # The histories, the three other learners' earlier Checks, and the example.
+    # The histories, the three other learners' earlier Checks, the headline, the author's answers and the example.
+    others = 4 + 3 + 1 + len(find_task(TASK).solution.wrong) + 1
     assert len(requests) == others + survey.MAX_SECONDS
 
 
-def test_a_name_on_the_roster_does_not_erase_a_word_that_no_learner_typed() -> None:
+def test_a_name_on_the_roster_does_not_erase_a_word_that_no_learner_typed(monkeypatch) -> None:
     task = find_task("etcd/quorum")
     mistake = Mistake("key", "rule", "", "Members can fail, but not `can-of-kim`.")
     work = survey.GradedWork("s1", task, SimpleNamespace(variant=SELF_STUDY), {}, None)
-    story = survey.Story(work, [survey.State([["line", "kubectl run of-kim"]], [mistake], [])])
-    group = survey.Group(task, mistake, [survey.Occurrence(story, 0)])
-    graded = class_study.GradedClass(None, None, {"s2": Learner("s2", "Can Kim")}, [], 1, 1, Counter())
-    assert class_study.ClassResults(graded, None).headline(group) == "Members can fail, but not `can-of-…`."
+    story = survey.Story(work, [survey.State([["line", "echo of-kim"]], [mistake], [])])
+    monkeypatch.setattr(survey.Survey, "_story", lambda *_: story)
+    names = name_words([Learner("s2", "Can Kim")])
+    [group] = survey.Survey(HereWorkers(1), 1, LruResultCache(), names).run([work], {}).folded
+    assert group.headline == "Members can fail, but not `can-of-…`."
 
 
 def test_a_comment_reaches_the_worksheet_of_the_lms(course, requests) -> None:
@@ -272,7 +278,7 @@ def test_a_comment_reaches_the_worksheet_of_the_lms(course, requests) -> None:
         client.request(first_link(client, r'action="([^"]+/statistics\?[^"]+)"'), {"comment": "Choose the node."})
     with Path("grades/homework/moodle-grades.csv").open(encoding="utf-8-sig") as sheet:
         rows = [(float(row["Grade"]), row["Feedback comments"]) for row in csv.DictReader(sheet)]
-    subject = 'About a mistake in one of your tries, such as "The Pod `blue` is on the node `n1`.":'
+    subject = 'About a mistake in one of your tries, such as "The Pod `…` is on the node `n1`.":'
     assert rows == [(1, f"{subject}<br>Choose the node.")] * 2
 
 
@@ -295,4 +301,4 @@ def test_a_new_hand_in_costs_only_its_own_share_and_a_hostile_one_only_its_own_e
     with reviewing(handed_in) as client:
         text = plain(client.request(client.site.url("statistics")).text)
     assert requests == ["study"]
-    assert "3 of 4 at least Not corrected: 1" in text and "The history of 1 answer could not be replayed" in text
+    assert "3 of 4 Not corrected: 1" in text and "The history of 1 answer could not be replayed" in text

@@ -1,6 +1,5 @@
 """The class's page counts every learner once for each goal."""
 
-import html
 import json
 import random
 import re
@@ -41,19 +40,19 @@ EDITS = [
 
 def place_at_both_goals(grade) -> list[tuple[str, str]]:
     outcomes = [goal.outcomes["ada"] for goal in account_for_goals([("ada", TASK, grade)])]
-    return [(outcome.place, outcome.mistake.key if outcome.mistake else "") for outcome in outcomes]
+    return [tuple(outcome) for outcome in outcomes]
 
 
-def test_a_goal_that_fails_for_the_mistake_of_an_earlier_one_is_in_its_group() -> None:
-    mistakes = [Mistake("first", "goal", "a", ""), Mistake("second", "goal", "b", "", follows="a")]
-    assert place_at_both_goals(with_result(scored(0, 0), mistakes=mistakes)) == [("group", "first")] * 2
-    assert place_at_both_goals(with_result(scored(4, 0), mistakes=mistakes)) == [("met", ""), ("group", "second")]
+def test_each_failed_goal_is_in_a_row_even_without_evidence() -> None:
+    mistakes = [Mistake("first", "goal", "a", "")]
+    first, second = place_at_both_goals(with_result(scored(0, 0), mistakes=mistakes))
+    assert first == ("group", "first") and second[0] == "group" and second[1] not in ("", "first")
+    assert place_at_both_goals(with_result(scored(4, 0), mistakes=mistakes)) == [("met", ""), second]
 
 
 @pytest.mark.parametrize(
     ("grade", "place"),
     [
-        (scored(0, 0), "other"),
         (scored(0, 0, reason_code="untouched"), "not begun"),
         (MISSING, "not begun"),
         (UNREAD, "not checked"),
@@ -87,7 +86,7 @@ def page_of(course: Course, monkeypatch, tries: dict[str, list[tuple[str, str]]]
 
 
 def goal_rows(page: str) -> list[tuple[list[int], dict[str, int]]]:
-    """Return the five counts of each goal, and the count of each group by its anchor."""
+    """Return the four counts of each goal, and the count of each group by its anchor."""
     rows = []
     for row in re.findall(r'<th scope="row">.*?</tr>', page.partition('class="goals"')[2].partition("<aside")[0]):
         groups = {anchor: int(count) for count, anchor in re.findall(r'<b>(\d+)</b> <a href="#([^"]+)"', row)}
@@ -99,8 +98,7 @@ def goal_rows(page: str) -> list[tuple[list[int], dict[str, int]]]:
 def test_five_learners_who_add_the_same_wrong_item_are_one_row(course, monkeypatch) -> None:
     page = page_of(course, monkeypatch, {f"l{number}": [ADDS_LOGS if number else RIGHT] for number in range(6)})
     assert re.findall(r'class="tally"><p><b>(\d+)</b> of 6', page) == ["5"]
-    assert [counts for counts, _ in goal_rows(page)] == [[1, 5, 0, 0, 0], [1, 0, 0, 0, 5]]
-    assert "No mistake was recognized" not in html.unescape(page)
+    assert [counts for counts, _ in goal_rows(page)] == [[1, 5, 0, 0], [1, 0, 0, 5]]
 
 
 @pytest.mark.slow
@@ -112,11 +110,9 @@ def test_everyone_who_failed_a_goal_is_in_exactly_one_place(course, monkeypatch,
     grades = [json.loads(line)["grades"][0] for line in Path("grades/homework/grades.jsonl").read_text().splitlines()]
     rows = goal_rows(page)
     assert len(rows) == 2
-    for position, ((met, grouped, other, not_begun, waiting), groups) in enumerate(rows):
+    for position, ((met, grouped, not_begun, waiting), groups) in enumerate(rows):
         verdicts = Counter(grade["result"]["goals"][position]["verdict"] for grade in grades)
-        assert (met, grouped + other + not_begun, waiting) == tuple(
-            map(verdicts.__getitem__, ("passed", "failed", "pending"))
-        )
+        assert (met, grouped + not_begun, waiting) == tuple(map(verdicts.__getitem__, ("passed", "failed", "pending")))
         assert sum(groups.values()) == grouped
         for anchor, count in groups.items():
             assert f"Not corrected: {count}" in page.partition(f'id="{anchor}"')[2].partition("</li>")[0]

@@ -10,11 +10,11 @@ from k8scourse.content.loader import load_task
 from k8scourse.grading.execution.cache import SqliteResultCache
 from k8scourse.grading.execution.grader import Grader
 from k8scourse.grading.lecture.mistakes import Mistake
-from k8scourse.grading.review.survey import GradedWork, Group, Occurrence, State, Story, Survey
+from k8scourse.grading.review.survey import GradedWork, Group, Occurrence, Shown, State, Story, Survey
 from tests.support.grading.classes import answer
 from tests.support.grading.in_process import HereWorkers, InProcess, submit
 
-TASK = SimpleNamespace(id="apps/lab")
+TASK = SimpleNamespace(id="apps/lab", solution=None)
 
 
 def story(learner: str, *keys_by_state: str) -> Story:
@@ -41,7 +41,7 @@ def test_someone_who_has_replaced_a_mistake_with_another_is_not_said_to_have_it(
 def test_another_example_passes_over_work_that_looks_the_same(monkeypatch: pytest.MonkeyPatch) -> None:
     work = {"ada": "kubectl delete pod", "bob": "kubectl delete pod", "cyd": "kubectl delete pods"}
     row = group("a", [story(learner, "a") for learner in work])
-    monkeypatch.setattr(Survey, "_example_of", lambda _, __, one: {"done": work[one.story.work.learner]})
+    monkeypatch.setattr(Survey, "_example_from", lambda _, __, one: Shown(one, {"done": work[one], "fix": []}))
     survey = Survey(None, 1, None, ())
     assert [survey.next_example(row, learner) for learner in work] == ["cyd", "cyd", "ada"]
 
@@ -84,7 +84,7 @@ kubectl apply -f rbac.yaml
 
 
 @pytest.mark.slow
-def test_what_a_corrected_file_leaves_behind_is_another_mistake_and_shows_the_earlier_version(tmp_path: Path) -> None:
+def test_the_same_evidence_is_one_row_and_each_example_shows_its_own_cause(tmp_path: Path) -> None:
     folder = tmp_path / "rbac/read-pods"
     folder.mkdir(parents=True)
     (folder / "exercise.yaml").write_text(EXERCISE)
@@ -97,6 +97,8 @@ def test_what_a_corrected_file_leaves_behind_is_another_mistake_and_shows_the_ea
         [grade] = Grader([task], [task.id]).grade(entry, InProcess()).grades
         works.append(GradedWork(learner, task, grade, {"": script}, None))
     with closing(SqliteResultCache(tmp_path / "cache.db")) as cache:
-        rows = Survey(HereWorkers(1), 1, cache, ()).run(works, {}).ranked
-    assert sorted(row.learners for row in rows) == [["ada", "bob"], ["cyd", "dan"]]
-    assert all("namespace: default" in str(row.example["done"]) for row in rows)
+        survey = Survey(HereWorkers(1), 1, cache, ())
+        [row] = survey.run(works, {}).ranked
+        examples = [survey.example(row, learner) for learner in ("ada", "cyd")]
+    assert row.learners == list(scripts)
+    assert all("namespace: default" in str(shown.example["done"]) for shown in examples)
