@@ -76,7 +76,8 @@ def _contrast(printed: str, expected: Argument, known: str | None) -> tuple[str,
                 if text in printed:
                     return text, ""
             elif known is None or (known and known_words.issuperset(re.findall(r"\w+", text))):
-                if (key.endswith("contains") and text not in printed) or (key == "stdout" and text.strip() != printed):
+                is_left_out = key.endswith("contains") and text not in printed
+                if is_left_out or (key == "stdout" and text.strip() != printed):
                     return "", text
     return "", ""
 
