@@ -18,7 +18,6 @@ import pytest
 from k8scourse.authoring.help_validation import fault_variants
 from k8scourse.authoring.validation import validate_task, variants_of
 from k8scourse.checking.checker import check_answer
-from k8scourse.checking.diagnosis.search import UNKNOWN
 from k8scourse.checking.phases import PHASES
 from k8scourse.content.current_outline import course_outline
 from k8scourse.content.folders import content_dir
@@ -97,8 +96,8 @@ def test_every_goal_has_a_hint_for_every_fault(name: str) -> None:
 
 
 @pytest.mark.parametrize("name", sampled([*task_ids(), *NAMES], 6, first=3))
-def test_the_check_of_an_untouched_task_says_where_to_look(name: str, tmp_path: Path) -> None:
-    assert UNKNOWN not in Attempt.open(name, tmp_path).run("course check").stdout
+def test_the_check_of_an_untouched_task_says_what_was_found_in_words(name: str, tmp_path: Path) -> None:
+    assert "test finds:" not in Attempt.open(name, tmp_path).run("course check").stdout
 
 
 def is_solved_by_fixes(task: Task, variant: Variant, faults: Sequence[Any]) -> bool:

@@ -909,7 +909,6 @@ scaler_rejected:
   severity: error
 trigger_fails:
   symptom: "**KEDA** cannot read a trigger of {subject}."
-  rule: KEDA connects to the source itself, so the address, the password and the network policies must work from its own namespace.
   cause: "{error:message}"
   severity: error
 activated:

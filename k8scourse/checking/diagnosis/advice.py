@@ -33,10 +33,10 @@ _MAX_COMMAND_LINES = 20
 
 def advise(case: Case, mistake: Mistake, seen: Diagnosis) -> Diagnosis:
     """Add to what was *seen* the place of a mistake, the words for it, and its steps."""
-    # An edit that would do harm by itself is offered together with those that make up for it.
+    # Half of the remaining work is no fix, and neither is an edit that does harm without the others.
     fix = mistake.fix
     if fix is not mistake.whole and fix.edits[0].changes[0].target.kind != "command":
-        fix = fix if _is_advisable(fix) else mistake.whole
+        fix = fix if fix.is_own and _is_advisable(fix) else mistake.whole
     is_offered = case.answer.task.policy.shows_edits and _is_one_edit(case, fix) and _is_advisable(fix)
     steps = _steps(case, fix) if is_offered else ()
     undo = _needed_undo(fix)

@@ -67,7 +67,7 @@ def observation(case: Case, *, is_own_mistake: bool = False) -> str:
     failure = case.failure
     if failure is None:  # An exam has further tests, which word what they have found.
         return " ".join(map(sentence, filter(None, [case.result.why.partition("\n")[0], case.result.found])))
-    text = _missing_file(case) or shorten(_found(case, failure), _MAX_SENTENCE_LENGTH)
+    text = _with_saved_file(case, shorten(_found(case, failure), _MAX_SENTENCE_LENGTH))
     is_fault = _may_find_fault(case, failure) and not is_own_mistake
     # The tests of an incident are written to show only its symptom.
     if is_fault or (case.gives_away(text) and not case.shows_only_symptom):
@@ -106,16 +106,17 @@ def _found(case: Case, failure: Failure) -> str:
     return observed + describe_wanted(failure.found, case.expectation, known)
 
 
-def _missing_file(case: Case) -> str:
-    """Name a file that the goal reads, and that the learner has not saved where it looks."""
+def _with_saved_file(case: Case, found: str) -> str:
+    """Name a file that the goal reads, and that the learner has not saved where it looks, or has overwritten."""
     answer = case.answer
-    for name in (name for name in case.output_files if name not in answer.files):
-        if any(overwritten_file(command.text) == name for command in answer.commands):
-            return (
-                f"the file {code(name)} must be in {code(answer.cluster.workspace.absolute(name).removesuffix(name))}"
-            )
-        return f"the file {code(name)} does not exist yet"
-    return ""
+    for name in case.output_files:
+        writes = sum(overwritten_file(command.text) == name for command in answer.commands)
+        if name not in answer.files:
+            folder = answer.cluster.workspace.absolute(name).removesuffix(name)
+            return f"the file {code(name)} " + (f"must be in {code(folder)}" if writes else "does not exist yet")
+        if writes > 1:
+            return f"{found}. Each `>` has replaced what {code(name)} had before"
+    return found
 
 
 def _where_observed(case: Case) -> str:

@@ -38,13 +38,23 @@ def one_mistake(case: Case, trials: Trials, fix: Fix) -> Steps[Mistake]:
         return Mistake(None, fix, fix)
     if len(fix.edits) == 1 or fill_one_block(case, fix.edits):
         return Mistake(begun[0], fix, fix)
+    helpful = []
     # Where the learner is to find a fault, their own mistake comes first.
     for edit in ((case.hides_faults and own) or begun)[:MAX_EDITS]:
         kept = [candidate for candidate in fix.candidates if candidate == edit or candidate not in fix.edits]
         alone = yield from trials.make(kept, undoes=fix.trial.undone is not None)
         if alone and _gets_further(case, alone.run):
-            return Mistake(edit, alone, fix)
-    return Mistake(own[0] if own else None, fix, fix)
+            helpful.append(Mistake(edit, alone, fix))
+            # A wrong path also changes the text of a refused connection, but only the right port ends that refusal.
+            if not case.findings or _codes(case) != _codes(alone.run):
+                return helpful[-1]
+    # With further steps, an edit may only make the learner's work fit those of the solution.
+    return helpful[0] if helpful else Mistake(own[0] if own and fix.is_all_own else None, fix, fix)
+
+
+def _codes(case: Case) -> set[str]:
+    reasons = [reason for finding in case.findings for reason in finding.chain]
+    return {name for reason in reasons for name in (reason.code, *dict(reason.facts.get("hints") or ()))}
 
 
 def _gets_further(before: Case, after: Case) -> bool:

@@ -9,6 +9,7 @@ from collections.abc import Iterable, Iterator, Sequence
 from itertools import islice
 from typing import TYPE_CHECKING
 
+from k8scourse.analysis.explain.containers import pod_warnings
 from k8scourse.analysis.explain.health import brief
 from k8scourse.analysis.manifests.lineage import lineage, owned_pods, pod_templates
 from k8scourse.analysis.reasons.links import EVICTIONS, Finding, autoscalers_of, distinct, follow, roots
@@ -44,7 +45,15 @@ def findings_behind(case: Case, failure: Failure) -> list[Finding]:
         return [Finding(Severity.ERROR, lead=f"The API server does not respond: {problem.rstrip('.')}.")]
     if failure.reason:
         return [follow(cluster, failure.reason)]
-    return findings_about(case, _witnesses(case, failure))
+    witnesses = _witnesses(case, failure)
+    return findings_about(case, witnesses) or _warnings(cluster, witnesses)
+
+
+def _warnings(cluster: Cluster, subjects: Sequence[Subject]) -> list[Finding]:
+    """Return what is wrong within the Pods of some objects, although Kubernetes reports no error."""
+    objects = filter(None, (_stored(cluster, subject)[1] for subject in subjects[:_MAX_WITNESSES]))
+    pods = [pod for obj in objects for pod in ([obj] if obj["kind"] == "Pod" else owned_pods(cluster, obj))]
+    return [Finding(Severity.WARNING, lead=_capitalized(note)) for note in pod_warnings(cluster, pods)[:_MAX_FINDINGS]]
 
 
 def findings_about(case: Case, subjects: Iterable[Subject]) -> list[Finding]:
@@ -96,17 +105,23 @@ def workloads_for(cluster: Cluster, selector: str, namespace: str) -> list[Objec
     return [obj for obj in (*workloads, *bare) if obj["metadata"]["namespace"] == namespace]
 
 
-def _recorded(case: Case, subject: Subject) -> Iterator[Reason]:
-    """Yield the open reasons of an object and of its Pods and autoscalers, and what its earlier Pods have lost."""
-    cluster = case.end
-    journal = cluster.view.journal
+def _stored(cluster: Cluster, subject: Subject) -> tuple[Subject, Object | None]:
+    """Return a subject as the journal names it, and its object if that exists."""
     kind, namespace, name = subject
     try:
         resource = cluster.view.registry.lookup(kind)
     except UnknownResourceError:
-        return
-    subject = kind, namespace if resource.namespaced else "", name
-    obj = cluster.view.informers.get(resource.group_resource, name, subject[1])
+        return subject, None
+    namespace = namespace if resource.namespaced else ""
+    return (kind, namespace, name), cluster.view.informers.get(resource.group_resource, name, namespace)
+
+
+def _recorded(case: Case, subject: Subject) -> Iterator[Reason]:
+    """Yield the open reasons of an object and of its Pods and autoscalers, and what its earlier Pods have lost."""
+    cluster = case.end
+    journal = cluster.view.journal
+    _, namespace, name = subject
+    subject, obj = _stored(cluster, subject)
     if obj is None:
         yield from [one.reason for one in journal.about(subject) if has_flag(one.reason, "deletes")][-1:]
         return

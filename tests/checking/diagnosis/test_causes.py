@@ -170,10 +170,10 @@ def test_a_step_that_is_to_be_found_gets_only_its_rule() -> None:
     assert "web-2" not in str(diagnosis)
 
 
-def test_a_label_of_the_test_is_not_shown() -> None:
+def test_a_pod_that_the_test_has_lost_gets_the_reason_for_its_eviction() -> None:
     task = find_task("taints/shorter-outage")
     diagnosis = diagnose(task, solution_of(task).replace("Seconds: 60", "Seconds: 0"))
-    assert "interruption" not in " ".join([str(diagnosis), *diagnosis.steps])
+    assert "only for `tolerationSeconds: 0`" in diagnosis.reasons[0]
 
 
 def test_a_probe_of_the_wrong_port_is_not_blamed_on_a_slow_start(tmp_path: Path) -> None:
@@ -439,7 +439,7 @@ def test_a_guess_is_not_shown_if_the_limit_prevents_its_trial(own_task: Task, mo
 def test_an_error_in_the_search_does_not_affect_the_result(own_task: Task, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.setattr(search, "obstacles", None)
     with pytest.warns(RuntimeWarning):
-        assert diagnose(own_task, "kubectl get nodes").summary == search.UNKNOWN
+        assert diagnose(own_task, "kubectl get nodes").summary.startswith("The test finds: ")
 
 
 def test_failed_requests_are_explained_by_their_most_frequent_reason(tmp_path: Path) -> None:
@@ -459,5 +459,5 @@ def test_a_release_is_corrected_with_helm_and_not_by_editing_its_objects() -> No
 
 def test_what_the_test_has_done_is_evidence() -> None:
     diagnosis = diagnose(find_task("concepts/one-pod-does-the-work"), "kubectl label pod web-3 tier-")
-    assert "web-1" in diagnosis.evidence[0]
-    assert "web-1" not in diagnosis.summary
+    assert "web-1" in " ".join([*diagnosis.steps, diagnosis.command])
+    assert "web-1" not in diagnosis.cause

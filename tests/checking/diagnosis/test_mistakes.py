@@ -43,9 +43,7 @@ def test_each_line_comes_with_its_own_cause(
     attempt = with_mistakes(name, tmp_path, mistakes)
     for _ in mistakes:
         advice = advice_for(attempt)
-        assert [line for line, word in words_by_line.items() if word in advice.summary + advice.lesson] == [
-            advice.quoted
-        ]
+        assert words_by_line.pop(advice.quoted) in advice.summary
         follow(attempt, advice)
     assert attempt.check().goals[0].verdict == "passed"
 
@@ -153,11 +151,13 @@ def test_an_entry_is_blamed_on_the_command_that_wrote_it(tmp_path: Path) -> None
     assert "spec.taints" in advice.summary
 
 
-def test_a_hyphen_is_a_mistake_apart_from_the_value_behind_it(tmp_path: Path) -> None:
+def test_a_hyphen_is_named_although_the_value_behind_it_is_wrong_too(tmp_path: Path) -> None:
     mistakes = {"          podSelector": "        - podSelector", "kubernetes.io/metadata.name": "team"}
     attempt = with_mistakes("network-policies/admit-the-ingress-controller", tmp_path, mistakes)
-    written = attempt.session.files.texts()["policy.yaml"]
-    assert advice_for(attempt).remedy[0].text == written.replace("- podSelector", "  podSelector")
+    advice = advice_for(attempt)
+    assert "each hyphen starts a separate entry" in advice.summary
+    follow(attempt, advice)
+    assert attempt.check().complete
 
 
 def test_the_rule_of_a_reason_is_shown_only_for_its_fields(tmp_path: Path) -> None:
@@ -165,10 +165,10 @@ def test_the_rule_of_a_reason_is_shown_only_for_its_fields(tmp_path: Path) -> No
     assert attempt.instance.goals[0].feedback in advice_for(attempt).lesson
 
 
-def test_a_container_that_never_starts_does_not_get_the_rule_of_the_goal(tmp_path: Path) -> None:
+def test_a_container_that_never_starts_gets_its_own_reason(tmp_path: Path) -> None:
     advice = advice_for(with_mistakes("project/cleanup", tmp_path, {r"\[curl,": "[bash,"}))
-    assert "bash" in advice.summary
-    assert not advice.lesson
+    assert '"bash": executable file not found' in advice.reasons[0]
+    assert not advice.rule
 
 
 def test_replacing_is_offered_although_a_second_mistake_remains(tmp_path: Path) -> None:

@@ -336,5 +336,6 @@ def test_a_correct_command_is_not_undone_to_make_room_for_the_solution(tmp_path:
     attempt.run("etcdutl snapshot restore /var/backups/monday.db --data-dir=/var/lib/etcd-monday")
     attempt.run("sed -i 's|dir=/var/lib/etcd|dir=/var/lib/etcd-monday|' /etc/kubernetes/manifests/etcd.yaml; sleep 90")
     diagnosis = advice_for(attempt)
-    assert "hostPath" in diagnosis.summary
+    assert "Which directory of the node" in diagnosis.lesson
+    assert not diagnosis.quoted
     assert not needs_undo(diagnosis)
