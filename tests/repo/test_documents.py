@@ -57,9 +57,23 @@ def replayed(console: str, run: Callable[[str], Output]) -> str:
     return transcript
 
 
-def test_the_readme_example_shows_the_real_output(tmp_path: Path) -> None:
-    console, _ = fences((ROOT / "README.md").read_text(encoding="utf-8"), "console")
-    assert replayed(console, Attempt.open("concepts/ready-but-refused", tmp_path).run) == console
+def test_the_check_in_the_readme_tells_a_right_answer_from_a_wrong_one():
+    names = {}
+    exec(fences((ROOT / "README.md").read_text(encoding="utf-8"), "python")[1], names)  # our own file
+    cluster = Cluster(nodes=1)
+    cluster.shell("kubectl create deployment web --image=nginx; kubectl expose deployment web --port=80", check=True)
+    names["the_site_survives_new_pods"](cluster)
+    cluster.shell("kubectl set selector service web app=other", check=True)
+    with pytest.raises(AssertionError, match="The request failed"):
+        names["the_site_survives_new_pods"](cluster)
+
+
+def test_the_counterexample_in_the_readme_is_the_real_one():
+    [session] = fences((ROOT / "README.md").read_text(encoding="utf-8"), "pycon")
+    *statements, last_line = re.findall(r"^(?:>>>|\.\.\.) (.*)", session, re.MULTILINE)
+    names = {}
+    exec("\n".join(statements), names)  # our own file
+    assert session.endswith(f"{last_line}\n{eval(last_line, names)!r}\n")
 
 
 def test_the_failing_check_that_explains_our_words_shows_the_real_output(tmp_path: Path) -> None:
@@ -71,11 +85,9 @@ def test_the_failing_check_that_explains_our_words_shows_the_real_output(tmp_pat
     assert replayed(console, attempt.run) == console
 
 
-@pytest.mark.parametrize(
-    ("document", "index"), [("README.md", -1), ("docs/your-own-cluster.md", 0), ("docs/your-own-cluster.md", 1)]
-)
-def test_the_example_on_a_copy_shows_the_real_output(document: str, index: int) -> None:
-    console = fences((ROOT / document).read_text(encoding="utf-8"), "console")[index]
+@pytest.mark.parametrize("index", [0, 1])
+def test_the_example_on_a_copy_shows_the_real_output(index: int) -> None:
+    console = fences(guide("your-own-cluster"), "console")[index]
     copy = Cluster.from_export(ROOT / "k8scourse/cluster/export/recorded/print-lab.yaml")
     assert replayed(console, sandbox_terminal(copy).run) == console
 

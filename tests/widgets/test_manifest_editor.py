@@ -48,7 +48,7 @@ def test_the_example_in_the_readme_previews_and_applies_an_edit(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
     monkeypatch.chdir(tmp_path)
-    [example] = fences((ROOT / "README.md").read_text(encoding="utf-8"), "python")
+    example = fences((ROOT / "README.md").read_text(encoding="utf-8"), "python")[0]
     *statements, last_line = example.splitlines()
     names: dict = {}
     exec("\n".join(statements), names)

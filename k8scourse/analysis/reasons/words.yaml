@@ -15,7 +15,7 @@
 #           alone: its caption leaves out what led to it, which has had a caption of its own.
 #           instant: it gets a caption even if it ends at the moment at which it began.
 #           reveals: the symptom gives the cause away, so it is left out with it.
-#           inconclusive: correct work passes through this state too, so Check never gives it as a cause.
+#           inconclusive: correct work passes through this state too, so Check gives it only as a link to a deeper reason.
 #           deletes: the reason is why its subject was deleted.
 #
 # {subject} is the object, with {kind}, {name} and {namespace}, or for kubectl {scoped_name} and {reference}. Any other field is a fact.

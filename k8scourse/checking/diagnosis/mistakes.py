@@ -1,4 +1,4 @@
-"""Narrows a fix down to the one edit that Check points to: the first that changes the evidence by itself."""
+"""Narrows a fix down to the one edit that Check points to: the one that changes the evidence most by itself."""
 
 import re
 from typing import NamedTuple
@@ -45,16 +45,17 @@ def one_mistake(case: Case, trials: Trials, fix: Fix) -> Steps[Mistake]:
         alone = yield from trials.make(kept, undoes=fix.trial.undone is not None)
         if alone and _gets_further(case, alone.run):
             helpful.append(Mistake(edit, alone, fix))
-            # A wrong path also changes the text of a refused connection, but only the right port ends that refusal.
-            if not case.findings or _codes(case) != _codes(alone.run):
-                return helpful[-1]
+            if not case.findings:
+                break
+    if helpful:
+        # A wrong path also changes the text of a refused connection, but only the right port ends that refusal.
+        return min(helpful, key=lambda mistake: len(_values(case) & _values(mistake.fix.run)))
     # With further steps, an edit may only make the learner's work fit those of the solution.
-    return helpful[0] if helpful else Mistake(own[0] if own and fix.is_all_own else None, fix, fix)
+    return Mistake(own[0] if own and fix.is_all_own else None, fix, fix)
 
 
-def _codes(case: Case) -> set[str]:
-    reasons = [reason for finding in case.findings for reason in finding.chain]
-    return {name for reason in reasons for name in (reason.code, *dict(reason.facts.get("hints") or ()))}
+def _values(case: Case) -> set[str]:
+    return {value for finding in case.findings for value in finding.values}
 
 
 def _gets_further(before: Case, after: Case) -> bool:

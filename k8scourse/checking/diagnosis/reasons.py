@@ -44,7 +44,7 @@ def findings_behind(case: Case, failure: Failure) -> list[Finding]:
     if problem and problem != case.runner.work.checkpoint.footprint.before.view.api_problem:
         return [Finding(Severity.ERROR, lead=f"The API server does not respond: {problem.rstrip('.')}.")]
     if failure.reason:
-        return [follow(cluster, failure.reason)]
+        return [_of_present_revision(cluster, follow(cluster, failure.reason))]
     witnesses = _witnesses(case, failure)
     return findings_about(case, witnesses) or _warnings(cluster, witnesses)
 
@@ -64,7 +64,22 @@ def findings_about(case: Case, subjects: Iterable[Subject]) -> list[Finding]:
         findings += (follow(cluster, reason, (reason.subject,)) for reason in _recorded(case, subject))
     problems = [finding for finding in findings if finding.severity >= Severity.WARNING]
     problems.sort(key=lambda finding: -finding.severity)
-    return distinct(problems or filter(_is_telling, findings))[:_MAX_FINDINGS]
+    telling = distinct(problems or filter(_is_telling, findings))[:_MAX_FINDINGS]
+    return [_of_present_revision(cluster, finding) for finding in telling]
+
+
+def _of_present_revision(cluster: Cluster, finding: Finding) -> Finding:
+    """Leave out what is wrong with the Pods of an earlier template, unless the present ones have no problem."""
+    informers = cluster.view.informers
+    earlier: list[Reason] = []
+    for reason in finding.chain:
+        kind, namespace, name = reason.subject
+        pod = informers.get("pods", name, namespace) if kind == "Pod" else None
+        owners = lineage(cluster, pod) if pod else ()
+        if len({get_path(owner, ("metadata", "annotations", REVISION_ANNOTATION)) for owner in owners[1:]}) > 1:
+            earlier += with_causes(reason)
+    present = tuple(reason for reason in finding.chain if reason not in earlier)
+    return finding._replace(chain=present) if any(reason.subject[0] == "Pod" for reason in present) else finding
 
 
 def _is_telling(finding: Finding) -> bool:
@@ -156,7 +171,7 @@ def _lines(case: Case, finding: Finding) -> list[str]:
     sentences = [finding.lead]
     lines = []
     node_groups: Sequence[Reason] = ()
-    for reason in _of_present_revision(case, brief(finding).chain):
+    for reason in brief(finding).chain:
         subject = _in_general(case, reason)
         symptom, cause, _ = word(reason, subject=subject)
         if case.gives_away(f"{symptom} {cause}"):
@@ -174,20 +189,6 @@ def _lines(case: Case, finding: Finding) -> list[str]:
 
 def _capitalized(text: str) -> str:
     return f"A {text[2:]}" if text.startswith("a ") else capitalized(text)
-
-
-def _of_present_revision(case: Case, chain: Sequence[Reason]) -> Sequence[Reason]:
-    """Leave out what is wrong with the Pods of an earlier template, unless the present ones have no problem."""
-    informers = case.end.view.informers
-    earlier: list[Reason] = []
-    for reason in chain:
-        kind, namespace, name = reason.subject
-        pod = informers.get("pods", name, namespace) if kind == "Pod" else None
-        owners = lineage(case.end, pod) if pod else ()
-        if len({get_path(owner, ("metadata", "annotations", REVISION_ANNOTATION)) for owner in owners[1:]}) > 1:
-            earlier += with_causes(reason)
-    present = [reason for reason in chain if reason not in earlier]
-    return present if any(reason.subject[0] == "Pod" for reason in present) else chain
 
 
 def _in_general(case: Case, reason: Reason) -> str:
@@ -218,7 +219,7 @@ def _is_own(case: Case, finding: Finding) -> bool:
 def rule_of(case: Case) -> str:
     """Return the general statement behind the findings, if all their roots have the same one."""
     rules = set()
-    for root in roots(one._replace(chain=tuple(_of_present_revision(case, one.chain))) for one in case.findings):
+    for root in roots(case.findings):
         settings = [name for name, _ in root.facts.get("hints") or ()]
         rules.add(next(filter(None, (table()[name].rule for name in (*settings, root.code))), ""))
     return rules.pop() if len(rules) == 1 else ""

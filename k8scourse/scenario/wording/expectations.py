@@ -148,6 +148,8 @@ def describe_wanted(found: object, expected: FailedExpectation, known: str | Non
         return ""
     if is_known or not wanted:
         return f", but the goal needs {wanted or 'none'}"
+    if not found.matching:
+        return ""
     return f", but the goal needs {'more' if len(found.matching) < wanted else 'fewer'}"
 
 

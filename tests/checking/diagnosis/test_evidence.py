@@ -1,0 +1,100 @@
+"""A failed goal shows what its test saw, and the command beside it shows the same."""
+
+import pytest
+
+from k8scourse.checking.checker import check_answer, explainer_of
+from k8scourse.checking.diagnosis.command_lines import only_reads
+from k8scourse.checking.diagnosis.evidence import shown_by
+from k8scourse.content.folders import content_dir
+from k8scourse.content.loader import exercise_ids, find_task, load_solution, task_ids
+from k8scourse.course import Attempt
+from k8scourse.tasks.answer_cells import as_answers
+from k8scourse.tasks.variants import SELF_STUDY
+from tests.support.checking.following import advice_for, gives_advice, with_mistakes
+from tests.support.effort import sampled
+from tests.support.python_goals import python_task
+
+pytestmark = pytest.mark.filterwarnings("error::RuntimeWarning")
+
+NAMES = [name for name in (*task_ids(), *exercise_ids(content_dir("exercises"))) if gives_advice(find_task(name))]
+
+
+@pytest.mark.parametrize("name", sampled(NAMES, 6, first=2))
+def test_the_command_of_each_stored_wrong_answer_shows_what_the_test_saw(name, tmp_path):
+    for number, wrong in enumerate(load_solution(find_task(name)).wrong):
+        attempt = Attempt.open(name, tmp_path / str(number))
+        attempt.adopt(as_answers(attempt.task, wrong.answer, attempt.variant))
+        explainer = explainer_of(attempt.session)
+        for result in explainer.compared.goals:
+            case = explainer.cases.get(result.id)
+            if case is None or case.failure is None:
+                continue
+            assert "test finds" not in result.diagnosis.observed
+            command, output = shown_by(case, case.failure)
+            # A command is left out if it does not show the result, so none that a keyword names may be missing.
+            assert command or not case.failure.command or "\n" in case.failure.command.strip()
+            if command and only_reads(command):
+                again = case.end.fork().shell(command)
+                assert case.failure.shows in again.stdout + again.stderr
+                assert output.startswith(again.stdout.rstrip()), command
+
+
+def reply(task, answer):
+    result = check_answer(task, task.variant(SELF_STUDY), {"": answer}, diagnoses=True)
+    return next(goal.diagnosis for goal in result.goals if goal.diagnosis)
+
+
+@pytest.mark.slow
+def test_a_pod_that_fits_no_node_gets_a_line_for_each_group_of_nodes(tmp_path):
+    attempt = with_mistakes("taints/one-replica-per-node", tmp_path, {"maxUnavailable: 1": "maxUnavailable: 30%"})
+    _, affinity, taint = advice_for(attempt).reasons
+    assert "n1, n2 and n3" in affinity and "anti-affinity" in affinity
+    assert "n4" in taint
+
+
+def test_the_reason_is_that_of_the_request_which_the_test_made(tmp_path):
+    request = {"shell": "kubectl exec deploy/web -- curl -sf -m 3 http://backend"}
+    task = python_task(tmp_path, "", {"do": [request], "expect": [{"output": {"exit": 0}}]})
+    answer = "kubectl create deployment backend --image=nginx\n" + "\n".join(
+        f"kubectl expose deployment {name} --port=80 --target-port=8080" for name in ("web", "backend")
+    )
+    summary = reply(task, answer).summary
+    assert "The Service backend forwards requests to its `targetPort`, 8080" in summary
+    assert "Service web" not in summary
+
+
+def test_an_output_that_does_not_match_is_quoted(tmp_path):
+    count = {"shell": "a=$(kubectl get pods --no-headers | wc -l); echo lines: $a"}
+    task = python_task(tmp_path, "", {"do": [count], "expect": [{"output": {"matches": "lines: 3"}}]})
+    assert "`lines: 2`" in reply(task, "kubectl scale deployment web --replicas=2").observed
+
+
+def test_a_python_goal_shows_its_message_and_its_last_command(tmp_path):
+    checks = """
+        def check(cluster):
+            pods = cluster.kubectl("get pods -o name").stdout.split()
+            assert len(pods) == 3, f"There are {len(pods)} Pods."
+    """
+    diagnosis = reply(python_task(tmp_path, checks), "kubectl scale deployment web --replicas=2")
+    assert (diagnosis.observed, diagnosis.command) == ("There are 2 Pods.", "kubectl get pods -o name")
+    assert diagnosis.output.count("pod/web-") == 2
+
+
+@pytest.mark.slow
+def test_a_permission_too_many_is_shown_with_another_object_and_the_whole_rule(tmp_path):
+    attempt = with_mistakes("rbac/restrict-to-one-secret", tmp_path, {r" +resourceNames: .*\n": ""})
+    diagnosis = advice_for(attempt)
+    assert "secrets/passwords" in diagnosis.command
+    assert attempt.run(diagnosis.command).stdout.strip() == diagnosis.output == "yes"
+    assert diagnosis.last_line > diagnosis.line
+
+
+@pytest.mark.slow
+def test_an_open_report_names_the_binding_that_was_to_be_found():
+    task = find_task("rbac/revoke-secret-access")
+    answer = (
+        "kubectl create role front-desk --verb=list --resource=pods --dry-run=client -o yaml | kubectl replace -f -"
+    )
+    assert "`releases`" not in str(reply(task, answer))
+    result = check_answer(task, task.variant(SELF_STUDY), {"": answer}, explains=True, reveals=True)
+    assert "`releases`" in next(goal.diagnosis for goal in result.goals if goal.diagnosis).summary
