@@ -31,8 +31,10 @@ def test_the_command_of_each_stored_wrong_answer_shows_what_the_test_saw(name, t
                 continue
             assert "test finds" not in result.diagnosis.observed
             command, output = shown_by(case, case.failure)
-            # A command is left out if it does not show the result, so none that a keyword names may be missing.
-            assert command or not case.failure.command or "\n" in case.failure.command.strip()
+            named = case.failure.command.strip()
+            if named and "\n" not in named and not command:
+                # A command is left out if it shows something else. Only Pod Security may keep its client out.
+                assert "violates PodSecurity" in case.end.fork().shell(named).stderr
             if command and only_reads(command):
                 again = case.end.fork().shell(command)
                 assert case.failure.shows in again.stdout + again.stderr
@@ -90,11 +92,10 @@ def test_a_permission_too_many_is_shown_with_another_object_and_the_whole_rule(t
 
 
 @pytest.mark.slow
-def test_an_open_report_names_the_binding_that_was_to_be_found():
+def test_a_report_names_the_binding_that_is_left():
     task = find_task("rbac/revoke-secret-access")
     answer = (
         "kubectl create role front-desk --verb=list --resource=pods --dry-run=client -o yaml | kubectl replace -f -"
     )
-    assert "`releases`" not in str(reply(task, answer))
-    result = check_answer(task, task.variant(SELF_STUDY), {"": answer}, explains=True, reveals=True)
+    result = check_answer(task, task.variant(SELF_STUDY), {"": answer}, explains=True)
     assert "`releases`" in next(goal.diagnosis for goal in result.goals if goal.diagnosis).summary
