@@ -24,6 +24,7 @@ _MAX_COMMANDS = 8
 _MAX_FILES = 2
 _MAX_LINES = 22
 """The most lines of one listing that can be read from the back of a room."""
+_MAX_OUTPUT_LINES = 7
 _GAP = Line("gap", "...")
 _QUOTED_OR_COMMENT = re.compile(r"""(?<!\w)("[^"\n]*"|'[^'\n]*')|^[ \t]*#.*\n?|[ \t]#.*""", re.MULTILINE)
 _UID = re.compile(r"(?<=\b[0-9a-f]{8})(-[0-9a-f]{4}){3}-[0-9a-f]{12}\b")
@@ -197,6 +198,7 @@ def _readable(parts: Sequence[Part]) -> list[Part]:
             shortened.append(_UID.sub("…", part))
             continue
         lines = [line._replace(text=_UID.sub("…", line.text)) for line in part.lines]
-        lines = [*lines[: _MAX_LINES - 1], _GAP] if len(lines) > _MAX_LINES else lines
+        limit = _MAX_LINES if part.kind == "edit" else _MAX_OUTPUT_LINES
+        lines = [*lines[: limit - 1], _GAP] if len(lines) > limit else lines
         shortened.append(Listing(part.kind, _UID.sub("…", part.title), lines))
     return shortened

@@ -33,15 +33,17 @@ def projector_page(site: Site, results: ClassResults, group: Group, shown: Shown
         element("button", "▶ Present", id="present", data_key="p", class_="primary"),
         class_="bar",
     )
-    headline = own_headline or group.headline
+    # The row's headline has gaps where its learners differ, and the example's own observation has none.
+    observed = group.headline if group.mistake.kind == "choice" else str(shown.example["evidence"][0])
+    slide = _slide(results, group, shown, own_headline or observed)
     buttons = [element("button", text, data_move=move) for text, move in (("‹ Previous", "-1"), ("Next ›", "1"))]
     controls = element("nav", element("button", "Exit", id="exit"), buttons, aria_label="Slide", class_="presenter")
-    content = _open_work(results, group), _editor(group, headline), _slide(results, group, shown, headline), controls
+    content = _open_work(results, group), _editor(group, own_headline, observed), slide, controls
     return site.page("Show the class", bar, *content, assets=_ASSETS)
 
 
-def _editor(group: Group, headline: str) -> Html:
-    field = element("label", "Headline", element("input", name="headline", value=headline))
+def _editor(group: Group, headline: str, default: str) -> Html:
+    field = element("label", "Your headline", element("input", name="headline", value=headline, placeholder=default))
     save = element("button", "Save", class_="secondary")
     another = element("button", "Another example", name="another", class_="secondary")
     return element("form", field, save, another if len(group.sources) > 1 else None, method="post", class_="editor")
@@ -70,7 +72,7 @@ def _slide(results: ClassResults, group: Group, shown: Shown, headline: str) -> 
     title = element("div", element("h2", prose(headline)), element("p", count, goal, class_="context"), class_="title")
     who = "An example" if shown.is_authors else "What one of you did"
     done = _part(who, example["done"] or ["Nothing was changed."])
-    # The first sentence of the evidence is often the headline itself.
+    # The first sentence of the evidence may be the headline itself.
     evidence = _part("What the test saw", [part for part in example["evidence"] if part != headline])
     question = element("section", question_for_class(example), class_="part") if example["belief"] else None
     answer = element("div", question, evidence, _part("A tested fix", example["fix"]))
@@ -87,4 +89,4 @@ def _rendered(part: Part) -> Child:
     kind, title, lines = part  # It has come through JSON.
     if kind == "edit":
         return [element("p", title, class_="file") if title else None, diff(lines)]
-    return diff([("command", f"$ {title}", None), *lines])
+    return element("div", diff([("command", f"$ {title}", None), *lines]), class_="output")

@@ -284,8 +284,7 @@ class _Projector(_AboutMistakes):
         page = self.site.url("show", task=group.task.id, mistake=group.mistake.key)
         fields = {}
         if "headline" in self.request.body_arguments:
-            headline = printable(self.get_body_argument("headline")).replace("\n", " ")
-            fields["headline"] = "" if headline.split() == group.headline.split() else headline
+            fields["headline"] = printable(self.get_body_argument("headline")).replace("\n", " ")
         if "another" in self.request.body_arguments:
             following = self.server.studies.next_example(results, group, saved.example)
             fields["example"] = await asyncio.wrap_future(following)
