@@ -14,7 +14,8 @@ import math
 import re
 from collections.abc import Sequence
 from contextlib import suppress
-from functools import lru_cache
+from functools import cached_property, lru_cache
+from itertools import pairwise
 from typing import Any, NamedTuple
 
 import yaml
@@ -112,6 +113,13 @@ class _CompactDumper(_Dumper):
             if isinstance(value, yaml.SequenceNode):
                 value.flow_style = all(isinstance(item, yaml.ScalarNode) and not item.style for item in value.value)
         return node
+
+
+class _KubectlDumper(_Dumper):
+    """Writes the hyphens of a list directly below its key."""
+
+    def increase_indent(self, flow: bool = False, indentless: bool = False) -> None:
+        yaml.SafeDumper.increase_indent(self, flow, indentless)
 
 
 def _dump(value: Any, dumper: type[_Dumper], *, is_flow: bool = False) -> str:
@@ -283,8 +291,18 @@ class _Editor:
         """Return the only entry of a list or a mapping in the style of *parent*."""
         if not _is_block(parent):
             return _as_flow(entry)
-        first, *others = as_block(entry, parent.start_mark.column).split("\n")
+        column = parent.start_mark.column
+        text = as_block(entry, column)
+        if self._is_like_kubectl:
+            text = _dump(entry, _KubectlDumper).replace("\n", "\n" + " " * column)
+        first, *others = text.split("\n")
         return "\n".join([first + self._mark, *others])
+
+    @cached_property
+    def _is_like_kubectl(self) -> bool:
+        """Whether the file has a list that is not indented. The scanner begins no block for such a list."""
+        kinds = map(type, yaml.scan(self._text))
+        return (yaml.ValueToken, yaml.BlockEntryToken) in pairwise(kinds)
 
     def _collection(self, node: yaml.Node, entries: Sequence[_Entry], spans: Sequence[tuple[int, int]]) -> str:
         separator = "\n" + " " * node.start_mark.column if _is_block(node) else ", "

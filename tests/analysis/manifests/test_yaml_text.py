@@ -45,7 +45,7 @@ def values_of(text: str) -> list[Any]:
         ("# HTTP\n", "# HTTP\n    protocol: UDP\n"),
         ("# HTTP\n", "# HTTP\n  - port: 443\n"),
         ("- name: web   # The only one\n    image", "- image"),
-        ("echo hello\n", "echo hello\n    env:\n      - name: A\n"),
+        ("echo hello\n", "echo hello\n    env:\n    - name: A\n"),
         ("# HTTP\n", "# HTTP\n---\nkind: Secret\n"),
         ("---\nkind: Service\nports:\n  - port: 80  # HTTP\n", ""),
     ],
@@ -71,6 +71,11 @@ def test_the_result_has_the_wanted_values(old: Any, new: Any) -> None:
 def test_a_file_with_an_alias_gets_the_wanted_values() -> None:
     wanted = [{"a": {"b": 1}, "c": {"b": 2}}]
     assert values_of(with_documents("a: &x {b: 1}\nc: *x\n", wanted)) == wanted
+
+
+def test_a_new_list_is_indented_if_the_others_are() -> None:
+    wanted = "ports:\n  - port: 80\nenv:\n  - name: A\n"
+    assert with_documents("ports:\n  - port: 80\n", values_of(wanted)) == wanted
 
 
 def test_only_new_and_changed_entries_are_marked() -> None:
