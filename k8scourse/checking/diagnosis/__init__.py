@@ -4,7 +4,7 @@
                   --> one bounded search for a fix --> the place, and the edit
 
 The evidence costs almost nothing, and is true by construction. `evidence.py` takes it from the test's `Failure`, and
-`reasons.py` adds what the simulator has recorded about that very witness. Nothing looks elsewhere for a fault:
+`findings.py` adds what the simulator has recorded about that very witness. Nothing looks elsewhere for a fault:
 
     The service account `lab/billing` can get secrets named `passwords` in the namespace `lab`, which the goal forbids.
     $ kubectl auth can-i get secrets/passwords -n lab --as=system:serviceaccount:lab:billing

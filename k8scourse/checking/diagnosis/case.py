@@ -15,7 +15,7 @@ from k8scourse.checking.answers import AnswerParseError
 from k8scourse.checking.counterexamples import with_permission_witness
 from k8scourse.checking.diagnosis.changes import MAX_ENTRIES, Change, Target, compare, field_names, scalars
 from k8scourse.checking.diagnosis.command_lines import arguments, command_name, only_reads, overwritten_file
-from k8scourse.checking.diagnosis.reasons import findings_behind
+from k8scourse.checking.diagnosis.findings import findings_behind
 from k8scourse.checking.goal_runner import GoalRunner
 from k8scourse.checking.objects import documents_of, is_object, object_id, stored_objects
 from k8scourse.checking.replay import Replay, Submitted

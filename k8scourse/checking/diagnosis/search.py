@@ -20,10 +20,11 @@ from k8scourse.checking.diagnosis.changes import CandidateEdit, Rank, Target
 from k8scourse.checking.diagnosis.command_lines import command_name, flag_and_value
 from k8scourse.checking.diagnosis.deleted_objects import tested_way_back
 from k8scourse.checking.diagnosis.evidence import evidence
+from k8scourse.checking.diagnosis.findings import findings_about
 from k8scourse.checking.diagnosis.mistakes import MAX_EDITS, Mistake, fill_one_block, one_mistake
 from k8scourse.checking.diagnosis.object_differences import NAME, NAMESPACE
 from k8scourse.checking.diagnosis.obstacles import Obstacle, mentions, obstacles
-from k8scourse.checking.diagnosis.reasons import findings_about, reason_lines
+from k8scourse.checking.diagnosis.reasons import reason_lines
 from k8scourse.checking.diagnosis.strategies import (
     FOR_INDEPENDENT_GOALS,
     STRATEGIES,
