@@ -41,8 +41,7 @@ def one_mistake(case: Case, trials: Trials, fix: Fix) -> Steps[Mistake]:
     helpful = []
     # Where the learner is to find a fault, their own mistake comes first.
     for edit in ((case.hides_faults and own) or begun)[:MAX_EDITS]:
-        kept = [candidate for candidate in fix.candidates if candidate == edit or candidate not in fix.edits]
-        alone = yield from trials.make(kept, undoes=fix.trial.undone is not None)
+        alone = yield from trials.make(_with_only(fix, edit), undoes=fix.trial.undone is not None)
         if alone and _gets_further(case, alone.run):
             helpful.append(Mistake(edit, alone, fix))
             if not case.findings:
@@ -52,6 +51,11 @@ def one_mistake(case: Case, trials: Trials, fix: Fix) -> Steps[Mistake]:
         return min(helpful, key=lambda mistake: len(_values(case) & _values(mistake.fix.run)))
     # With further steps, an edit may only make the learner's work fit those of the solution.
     return Mistake(own[0] if own and fix.is_all_own else None, fix, fix)
+
+
+def _with_only(fix: Fix, edit: CandidateEdit) -> list[CandidateEdit]:
+    """Return the steps of a fix without its other edits."""
+    return [candidate for candidate in fix.candidates if candidate == edit or candidate not in fix.edits]
 
 
 def _values(case: Case) -> set[str]:

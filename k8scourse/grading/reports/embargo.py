@@ -45,7 +45,7 @@ class Embargo:
                 self._waiting.add(entry.learner.id)
         self._items = [item.id for item in items]
         self._with_deadline = {entry.learner.id for entry in listed if _end_of_grace(entry, rules)}
-        self._is_closed = not self._waiting and all(_is_refused(entry, rules, now) for entry in listed)
+        self._is_closed = all(_is_refused(entry, rules, now) for entry in listed)
         self._with_key = {item.id: item for item in items if has_answer_key(item)}
 
     def withholds_report(self, learner: str) -> bool:
@@ -75,7 +75,7 @@ class Embargo:
 
     def without_early_fixes(self, record: LearnerGrades) -> LearnerGrades:
         """Remove the tested fixes while late work could earn points with them. `answer_keys` guards the others."""
-        if self._is_closed:
+        if self._is_closed and not self._waiting:
             return record
 
         def shown(grades: Iterable[Grade]) -> tuple[Grade, ...]:
