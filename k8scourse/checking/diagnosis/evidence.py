@@ -25,7 +25,7 @@ from k8scourse.scenario.response import ActionResponse
 from k8scourse.scenario.wording import network
 from k8scourse.scenario.wording.commands import get_command
 from k8scourse.scenario.wording.expectations import describe_observation, describe_wanted
-from k8scourse.scenario.wording.responses import describe_response, describe_run
+from k8scourse.scenario.wording.responses import describe_response, describe_run, name_of_command
 
 _MAX_SENTENCE_LENGTH = 330
 _MAX_OUTPUT_LENGTH = 3_000
@@ -177,10 +177,16 @@ def _with_listing(case: Case, failure: Failure, seen: Diagnosis) -> Diagnosis:
     command, output = shown_by(case, failure)
     if (not command and output in seen.observed) or case.gives_away(f"{command} {output}"):
         return seen
+    seen = replace(seen, command=command, output=_shortened(output, failure.shows))
+    if not case.answer.task.policy.shows_edits:
+        return seen
+    # A beginner reads a lesson's reply without the command, unless nothing else says what was tested.
     is_printed = isinstance(failure.found, ActionResponse | CommandOutput | FailedAssertion)
-    # A beginner reads a lesson's reply without the command, unless the goal is about what it prints.
-    is_folded = case.answer.task.policy.shows_edits and (not is_printed or output in seen.observed)
-    return replace(seen, command=command, output=_shortened(output, failure.shows), folds_listing=is_folded)
+    is_named = bool(name_of_command(command, case.visible_text))
+    lacks_file = any(name not in case.answer.files for name in case.output_files)
+    if is_printed and seen.cause and not (is_named or lacks_file):
+        return replace(seen, observed=seen.cause, cause="", folds_listing=True)
+    return replace(seen, folds_listing=not is_printed or lacks_file or (is_named and output in seen.observed))
 
 
 def shown_by(case: Case, failure: Failure) -> tuple[str, str]:

@@ -184,7 +184,7 @@ def state_at(case: Case, candidate: CandidateEdit, *, is_shown: bool) -> str:
             return ""
         return f"The part of your command to change is {code(_replaced_part(change))}."
     if kind == "lines":
-        return f"{code(key)} needs another line." if change.old is MISSING else ""
+        return f"This goal needs a change in {code(key)}." if change.old is MISSING else ""
     if (needed := destination(candidate)) and (move := _about_move(change, needed)):
         return move
     return _state_of_field(case, candidate, is_shown=is_shown)

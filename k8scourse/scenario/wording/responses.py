@@ -38,7 +38,8 @@ def describe_run(command: str, found: CommandOutput, expected: Argument, known: 
 
     It quotes the command, and words of the *expected* output, only if the text *known* has them or is None.
     """
-    subject, verb = _subject_of(command, known or "")
+    unnamed = f"the {'script' if '\n' in command.strip() else 'command'} of the test", "print"
+    subject, verb = name_of_command(command, known or "") or unnamed
     printed = _first_lines(found).replace("`", "'")
     title = re.search(r"<title>(.*?)</title>", found.stdout)
     # The listing has any longer output.
@@ -56,15 +57,13 @@ def describe_run(command: str, found: CommandOutput, expected: Argument, known: 
     return f"{subject} does not {verb} {plain(lacking) if lacking else 'what the goal asks for'}"
 
 
-def _subject_of(command: str, known: str) -> tuple[str, str]:
-    """Return how to speak of a command, and the verb for its output."""
+def name_of_command(command: str, known: str) -> tuple[str, str] | None:
+    """Return the words by which a learner knows a command, and the verb for its output, if there are any."""
     typed = re.sub(r" 2>(&1|/dev/null)|( \|\||;) true$", "", command.strip())
     urls = _URL.findall(typed)
     if len(urls) == 1 and not re.search(r"[;&|\n]", typed):
         return f"a request for `{urls[0]}`", "return"
-    if f"`{typed}`" in known:
-        return f"`{typed}`", "print"
-    return f"the {'script' if '\n' in typed else 'command'} of the test", "print"
+    return (f"`{typed}`", "print") if f"`{typed}`" in known else None
 
 
 def _contrast(printed: str, expected: Argument, known: str | None) -> tuple[str, str]:
