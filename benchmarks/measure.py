@@ -84,27 +84,6 @@ def command(folder: Path, line: str, checkout: Path = ROOT) -> float:
     return cpu_of_command([sys.executable, "-m", "k8scourse", *line.split()], folder, checkout)
 
 
-def side_by_side(command: Sequence[str], folders: Sequence[Path]) -> list[float]:
-    """Run *command* in all *folders* at once, and return the CPU seconds that each run prints.
-
-    The speed of a virtual core can change by a fifth from one run to the next. On Linux, the runs share one core, so
-    that they are slowed alike. Raises CalledProcessError if a run fails.
-    """
-    # Without PYTHONPATH, a run that leaves its folder and reloads the package would get the installed version.
-    runs = [
-        subprocess.Popen(command, cwd=folder, env={**os.environ, "PYTHONPATH": str(folder)}, stdout=subprocess.PIPE)
-        for folder in folders
-    ]
-    if sys.platform == "linux":
-        for run in runs:
-            os.sched_setaffinity(run.pid, {min(os.sched_getaffinity(0))})
-    outputs = [run.communicate()[0] for run in runs]
-    for run in runs:
-        if run.returncode:
-            raise subprocess.CalledProcessError(run.returncode, command)
-    return [float(output) for output in outputs]
-
-
 def report(figures: list[Measurement]) -> int:
     """Print the measurements and return 1 if one exceeds its limit."""
     for figure in figures:
