@@ -20,7 +20,7 @@ _CHECK_KEYS = ("check", "code", "variant")
 
 def earlier_versions(task: Task) -> list[str]:
     """Return the versions that `at_version` can restore."""
-    listed = list(task.raw.get(_KEY, ()))
+    listed: list[str] = list(task.raw.get(_KEY, ()))
     recorded = _recorded_checks(task)
     if not (task.checks or recorded):
         return listed

@@ -67,7 +67,7 @@ def test_build_keeps_a_notebook_that_the_teacher_has_edited(tmp_path: Path) -> N
     create_course(tmp_path)
     command = ["task", "build", str(tmp_path / "exercises")]
     assert run_command_line(command) == 0
-    [notebook] = tmp_path.rglob("*.ipynb")
+    [notebook] = tmp_path.rglob("scale-out.ipynb")
     edited = notebook.read_text("utf-8").replace("Your answer", "My answer")
     notebook.write_text(edited, "utf-8")
     assert run_command_line(command) == 0

@@ -72,7 +72,7 @@ def test_the_notebook_of_an_own_exercise_is_scored_from_any_folder(course, direc
 def test_the_list_has_the_built_in_tasks_and_ends_with_the_courses_own(capsys) -> None:
     assert main(["task", "list"]) == 0
     names = [line.split()[0] for line in capsys.readouterr().out.splitlines()]
-    assert "rbac/read-the-logs" in names and names[-1] == EXERCISE
+    assert "rbac/read-the-logs" in names and names[-2:] == [EXERCISE, "pods/heartbeat"]
 
 
 def test_an_attempt_opens_an_own_exercise_only_inside_its_course(tmp_path, monkeypatch) -> None:

@@ -20,7 +20,7 @@ from k8scourse.grading.classroom.course import COURSE_FILE, course_schema
 from k8scourse.host.encoding import read_text
 from k8scourse.host.output import OutputConflictError, check_replaceable
 from k8scourse.scenario import grammar
-from k8scourse.tasks.model import Task
+from k8scourse.tasks.model import CHECKS_FILE, Task
 from k8scourse.upgrades.course_folder import upgrade_course_folder
 
 PLANS = ("day", "week", "term")
@@ -123,6 +123,8 @@ def copy_exercise(task: Task, folder: Path) -> None:
     if not task.policy.has_notebook:  # The new exercise is not part of a lesson.
         text = re.sub(r"(?m)^type: .*", "type: exercise", text)
     (folder / EXERCISE_FILE).write_text(modeline + text, "utf-8")
+    if task.checks:
+        shutil.copyfile(task.folder / CHECKS_FILE, folder / CHECKS_FILE)
 
 
 def add_chapter(folder: Path, name: str) -> list[Path]:

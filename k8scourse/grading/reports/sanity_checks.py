@@ -97,7 +97,7 @@ def _pending_warnings(record: LearnerGrades, marks: FinalGrades, logs: Identical
     for grade, mark in _pending(record, marks):
         about = f"{record.learner}, {mark.exercise}"
         if trace := grade.result and (grade.result["problem"] or {}).get("traceback"):
-            yield _STOPPED_CHECK, f"{about}: {' '.join(trace.split())}"
+            yield _STOPPED_CHECK, f"{about}: {' '.join(str(trace).split())}"
         elif mark.attention == UNKNOWN_TIME:
             yield (
                 f"pending: {UNKNOWN_TIME} (enter it on the review page, or use `--received [LEARNER=]TIME`)",
