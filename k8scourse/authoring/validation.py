@@ -49,6 +49,10 @@ _ASSERT_FIRST = (
     "Only a failed assertion fails a goal. If the check needs something that an answer may lack, assert that first, "
     'as in `expect.exists(cluster, kind="Pod", name="web")`.'
 )
+_NAME_IT = (
+    "If that is an image or a program which learners are meant to use, write its name in `task` or in a goal's "
+    "sentence. It then counts as the task's own, and is taken to work."
+)
 _SEEDS = 200
 _WEAKER_REMEDY = "add a goal that tests the behavior which it lacks, or list it in `equivalent_mutants`"
 _HARMFUL_REMEDY = "add a goal that catches it, narrow `rules.allow`, or list it in `equivalent_mutants`"
@@ -369,6 +373,8 @@ class _Validator:
             self.report.right_answers += 1
             return True
         remedies = "".join(f"\nTo allow this, add to `rules.allow`: {entry}" for entry in exemptions)
+        if result.problem and result.problem.kind == "not simulated":
+            remedies += f"\n{_NAME_IT}"
         self._add_error(f"{words} {problem}\n{result}{remedies}")
         return False
 

@@ -30,7 +30,7 @@ NOT_STARTED = "not started"
 DECISION = "your decision"
 UNSEEN_RULE = "a rule that Check does not test"
 NOT_SUBMITTED = "nothing submitted"
-NOT_COMPARED = "no Check to compare with"
+NOT_COMPARED = "a goal or a rule that fails in an answer without a result of Check"
 """The reasons. The last three rest on the grader alone, so the instructor is told about them."""
 
 _ROUNDING = 0.011

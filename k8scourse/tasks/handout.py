@@ -13,7 +13,7 @@ from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.tasks.model import Task
 from k8scourse.tasks.policy import POLICIES, current_type
 from k8scourse.tasks.solution import goal_id
-from k8scourse.tasks.variants import Variant
+from k8scourse.tasks.variants import SELF_STUDY, Variant
 from k8scourse.upgrades.assignments import upgraded_handout
 
 TOLERATED = "tolerated"
@@ -69,6 +69,11 @@ class Handout(Task):
 def variant_id(seed: str) -> str:
     """Return an identifier for a variant that does not reveal its seed."""
     return hashlib.sha256(f"variant {seed}".encode()).hexdigest()[:12]
+
+
+def public_variant(seed: str) -> str:
+    """Return how a report names a variant. A seed would give learners the faults of an exam."""
+    return seed if seed in ("", SELF_STUDY) else variant_id(seed)
 
 
 def serialize_handout(task: Task, variant: Variant, tolerated: Sequence[str] | None = None) -> str:

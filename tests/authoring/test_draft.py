@@ -1,6 +1,7 @@
 """Drafting an exercise from a start and a solution, and the short forms of its files."""
 
 import csv
+import json
 import re
 import shlex
 import shutil
@@ -103,7 +104,8 @@ def test_the_tutorial_varies_the_exercise_adds_a_check_and_tries_answers(monkeyp
     capsys.readouterr()
     assert run(TRY_WRONG_ANSWERS) == 0
     printed = capsys.readouterr().out
-    assert "A Service finds the container's port by itself." in printed.partition("The report says:")[2]
+    check, _, report = printed.partition("The report says:")
+    assert "The request failed: nothing in pod" in report and "The request failed" not in check
     port, memory = re.findall(r"=(\w+)", printed.splitlines()[0])
     Path("answer.sh").write_text(SCRIPT.replace("8080", port).replace("128Mi", memory))
     assert run(TRY_ANSWER) == 0
@@ -120,6 +122,10 @@ def test_the_tutorial_varies_the_exercise_adds_a_check_and_tries_answers(monkeyp
     assert run(grade_class) == 0
     ada, _ = csv.DictReader(Path("grades/homework/final-grades.csv").read_text("utf-8-sig").splitlines())
     assert ada["state"] == "final" and 0 < float(ada["apps/publish-web"]) < 5
+    received = json.loads(Path("records/apps/publish-web.json").read_text("utf-8")).values()
+    assert all(str(entry["values"]["port"]) in entry["text"] for entry in received)
+    row = next(csv.DictReader(Path("grades/homework/answers.csv").read_text("utf-8-sig").splitlines()))
+    assert f"variant {row['variant_id']}" in Path("grades/homework/reports/ada.html").read_text("utf-8")
     assert "Where you lost points" in Path("grades/homework/reports/ada.html").read_text("utf-8")
 
 

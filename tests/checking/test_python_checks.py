@@ -105,3 +105,12 @@ def test_validation_shows_the_traceback_for_an_answer_that_lacks_an_object(tmp_p
     task = python_task(tmp_path, checks("assert cluster.get('configmap', 'a')"), solution=solution)
     [error] = blocking_errors(task, load_solution(task))
     assert 'File "checks.py", line 4, in check' in error and "expect.exists" in error
+
+
+def test_validation_says_how_an_image_that_is_not_simulated_becomes_the_tasks_own(tmp_path: Path) -> None:
+    source = checks("expect.works(cluster, kind='Pod', name='a')")
+    solution = "kubectl run a --image=alpine/curl:3.14 -- sleep 3600"
+    task = python_task(tmp_path, source, solution=solution)
+    assert "write its name in `task`" in blocking_errors(task, load_solution(task))[0]
+    task = python_task(tmp_path, source, solution=solution, task="Run `alpine/curl:3.14`.")
+    assert check_answer(task, task.variant("ada"), {"": solution}).complete

@@ -18,6 +18,7 @@ from k8scourse.grading.classroom.scaffold import PLANS
 from k8scourse.grading.gradebook.repairs_file import REPAIRS_FILE, write_repairs
 from k8scourse.grading.scores.grades import LearnerGrades
 from k8scourse.grading.scores.repairs import RepairDecision, undecided_goals
+from tests.support.documents import ROOT, fences
 from tests.support.grading.classes import PLACE_ID, PREDICT_ID, write
 from tests.support.grading.downloads import Course, download, open_attempt, opened
 
@@ -187,3 +188,14 @@ def test_an_account_that_contradicts_the_roster_is_pending(course: Course) -> No
     results, _ = autograde("place.ipynb", course.notebook("ada"))
     assert results["score"] == 0
     assert "the roster and the LMS disagree" in results["tests"][0]["output"]
+
+
+def test_the_documented_commands_try_the_autograder_on_one_file(course: Course) -> None:
+    blocks = fences((ROOT / "docs/learning-systems.md").read_text("utf-8"), "sh")
+    [commands] = [block for block in blocks if "run_autograder" in block]
+    shutil.copytree(SOURCE, "autograders/homework", symlinks=True)
+    Path("homework_ada.handin.zip").write_bytes(hand_in_partial_answer(course))
+    environment = {**os.environ, "PATH": f"{Path(sys.executable).parent}{os.pathsep}{os.environ['PATH']}"}
+    subprocess.run(["bash", "-ec", commands], env=environment, check=True)
+    results = json.loads(Path("trial/results/results.json").read_text("utf-8"))
+    assert results["score"] == 1 and "not on the course's roster" not in results["output"]

@@ -143,7 +143,8 @@ def _goal_tests(grade: Grade, number: int, title: str) -> Iterator[dict[str, Any
             "max_score": goal["points"],
             "status": _status(goal["verdict"] == "passed"),
         }
-        yield {"number": f"{number}.{index}", "name": f"{title}: {goal['id']}", **score, "output": _output(goal)}
+        name = printable(f"{title}: {goal.get('text') or goal['id']}")
+        yield {"number": f"{number}.{index}", "name": name, **score, "output": _output(goal)}
     if penalty := grade.result.get("penalty"):
         reasons = "\n".join(note["text"] for note in grade.result["notes"] if note["kind"] == "rule violation")
         score = {"score": -penalty, "max_score": 0, "status": _status(False), "output": printable(reasons)}

@@ -12,12 +12,13 @@ from k8scourse.grading.scores.final_grades import FinalGrades
 from k8scourse.grading.scores.grades import LearnerGrades
 from k8scourse.host.atomic import atomic_write, atomic_write_binary
 from k8scourse.host.encoding import encode_for_spreadsheets
+from k8scourse.tasks.handout import public_variant
 
 REPORTS = "reports"
 ANSWERS_FILE, JSONL_FILE, FINAL_GRADES_FILE = "answers.csv", "grades.jsonl", "final-grades.csv"
 ANSWER_COLUMNS = (
     *("learner", "name", "email", "exercise", "version", "variant", "status", "earned", "points"),
-    *("reason", "remark", "notebook"),
+    *("reason", "remark", "notebook", "variant_id"),
 )
 
 Cell = str | int | None
@@ -32,7 +33,8 @@ def _answer_rows(record: LearnerGrades, people: People) -> Iterator[list[Cell]]:
     person = people[record.learner]
     for grade in record.grades:
         columns = [grade.exercise, grade.version, grade.variant, grade.status, grade.earned, grade.points]
-        yield [person.id, person.name, person.email, *columns, grade.reason, grade.remark, grade.notebook]
+        details = [grade.reason, grade.remark, grade.notebook, public_variant(grade.variant)]
+        yield [person.id, person.name, person.email, *columns, *details]
 
 
 def write_final_grades(path: Path, marks: Iterable[FinalGrades], people: People, exercises: Sequence[str]) -> None:

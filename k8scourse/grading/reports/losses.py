@@ -51,8 +51,10 @@ def summarize_losses(audit: GradeAudit) -> str:
     for reasons in audit.losses.values():
         for reason, points in reasons.items():
             totals[reason] += points
-    parts = [f"{reason} {format_number(points)}" for reason, points in sorted(totals.items(), key=lambda one: -one[1])]
-    return f"Lost points in final grades ({LOSSES}): {', '.join(parts) or 'none'}"
+    parts = [
+        f"{format_number(points)} for {reason}" for reason, points in sorted(totals.items(), key=lambda one: -one[1])
+    ]
+    return f"Lost points in final grades ({LOSSES}): {'; '.join(parts) or 'none'}"
 
 
 def loss_warnings(
@@ -141,8 +143,11 @@ def _doubts(
                 yield "penalty for a broken rule in an exam or an incident", f"{place}: {penalty}"
         elif UNSEEN_RULE in reasons:
             yield "penalty for a rule that the learner's Check does not test", place
-        if NOT_COMPARED in reasons:
-            yield "lost points, with no Check to compare with", place
+        # A script or a manifest never has a result, so nothing about it is unusual.
+        if NOT_COMPARED in reasons and not grade.notebook.lower().endswith(
+            (".sh", ".yaml", ".yml", ".txt", "dockerfile")
+        ):
+            yield "lost points, but Check may have shown more (its result is only in the file from Hand in)", place
         if HIDDEN_GOAL in reasons and _may_replay_differently(tasks.get(grade.exercise), claims):
             yield "lost a hidden goal, and worked with another build of k8scourse", place
         is_answered = grade.exercise in tasks and NOT_SUBMITTED not in reasons

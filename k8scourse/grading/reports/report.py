@@ -15,9 +15,8 @@ from k8scourse.grading.reports.task_and_answer import answer_key, answer_text, t
 from k8scourse.grading.scores.final_grades import FinalGrades, score_text
 from k8scourse.grading.scores.grades import Grade, LearnerGrades, RejectedFile
 from k8scourse.kube.machinery.text import pluralize
-from k8scourse.tasks.handout import variant_id
+from k8scourse.tasks.handout import public_variant
 from k8scourse.tasks.model import Task
-from k8scourse.tasks.variants import SELF_STUDY
 from k8scourse.views.drawing.style_sheets import minify
 
 _Goals = Sequence[Mapping[str, Any]]
@@ -224,8 +223,7 @@ def _section(grade: Grade, exercises: Mapping[str, GradedItem], answers: Mapping
 
 def _format_metadata(grade: Grade) -> str:
     simulator = f", k8scourse {grade.result['simulator']}" if grade.result else ""
-    # Learners read the report, and a seed would give them the faults of an exam.
-    variant = grade.variant if grade.variant == SELF_STUDY else variant_id(grade.variant)
+    variant = public_variant(grade.variant)
     return f"{grade.upload_name}: {grade.exercise}, version {grade.version}, variant {variant}{simulator}"
 
 

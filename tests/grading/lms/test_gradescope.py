@@ -66,9 +66,9 @@ def test_each_check_is_a_test_and_the_score_is_their_sum(tmp_path, root, here) -
     assert json.loads(json.dumps(data)) == data
     assert data["score"] == sum(test["score"] for test in data["tests"]) == 1
     assert [(test["number"], test["name"], test["status"], test["max_score"]) for test in data["tests"]] == [
-        ("1.1", "Put the pod on its node: runs", "passed", 1),
-        ("1.2", "Put the pod on its node: place", "failed", 2),
-        ("2.1", "Which node: node", "failed", 1),
+        ("1.1", "Put the pod on its node: The pod runs.", "passed", 1),
+        ("1.2", "Put the pod on its node: It is on n2.", "failed", 2),
+        ("2.1", "Which node: Which node does it run on?", "failed", 1),
     ]
     assert "The Pod `green` is on the node `n1`." in data["tests"][1]["output"]
     assert {data["output_format"], data["test_output_format"], data["test_name_format"]} == {"text"}

@@ -8,6 +8,7 @@ from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.reports.exports import write_answers, write_final_grades
 from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades
 from k8scourse.grading.scores.grades import LearnerGrades
+from k8scourse.tasks.handout import variant_id
 from tests.support.grading.raw_scores import (
     TASK,
     UNREAD,
@@ -34,5 +35,5 @@ def test_final_grades_follow_the_columns_and_tell_zero_from_pending(tmp_path, ma
 def test_an_ungraded_answer_has_a_row_without_points(tmp_path) -> None:
     write_answers(tmp_path / "out", [LearnerGrades("ada", (replace(UNREAD, remark="late", notebook="a.pdf"),))], PEOPLE)
     assert csv_rows(tmp_path / "out") == [
-        ["ada", "'=Ada", "a@x", TASK.id, "v", "s", "unread", "", "10", "a PDF", "late", "a.pdf"]
+        ["ada", "'=Ada", "a@x", TASK.id, "v", "s", "unread", "", "10", "a PDF", "late", "a.pdf", variant_id("s")]
     ]

@@ -48,7 +48,7 @@ def test_losses_are_listed_by_learner_and_summed_up_with_the_largest_first(tmp_p
     auditor = audit.GradeAudit(LAB, {})
     assert summarize_losses(auditor).endswith(": none")
     auditor.losses = {("bob", "t"): {"late": 2, "rule": 1.5}, ("ada", "t"): {"rule": 1}}
-    assert summarize_losses(auditor).endswith(": rule 2.5, late 2")
+    assert summarize_losses(auditor).endswith(": 2.5 for rule; 2 for late")
     write_losses(tmp_path / "out", auditor)
     assert csv_rows(tmp_path / "out") == [
         ["ada", "t", "1", "rule"],
@@ -77,7 +77,7 @@ def test_a_failure_is_common_from_four_fifths_of_the_submissions(grades, expecte
         (audit.FAILED_GOAL, checked(best=5), "Check once showed 5"),
         (audit.UNSEEN_RULE, checked(best=5), "Check does not test"),
         (audit.HIDDEN_GOAL, checked(build="old"), "another build"),
-        (audit.NOT_COMPARED, None, "no Check to compare with"),
+        (audit.NOT_COMPARED, None, "Check may have shown more"),
         (audit.NOT_SUBMITTED, None, "nothing was submitted: l0"),
     ],
 )
@@ -142,3 +142,7 @@ def test_only_a_lowered_grade_has_fallen() -> None:
     lower, higher = (GradebookChange("grade", "ada", "t", "2 of 3", after) for after in ("1 of 3", "3 of 3"))
     assert list(fallen_grades([lower, higher]).values()) == [["ada, t: from 2 of 3 to 1 of 3"]]
     assert fallen_grades([higher]) == {}
+
+
+def test_a_wrong_script_needs_no_attention() -> None:
+    assert warnings(scored(4, 0, notebook="ada/scale.sh"), reasons={audit.NOT_COMPARED: 6}, claim=None) == []
