@@ -31,7 +31,7 @@ def test_each_wrong_answer_has_its_score_and_only_the_report_has_a_hidden_goal(c
     check, _, report = trials[1].partition("The report says:")
     assert "6 of 6 points; your instructor checks 4 more" in check and "replaces all Pods" not in check
     assert "✘ failed, 0 of 4: The Deployment replaces all Pods that are deleted." in report
-    assert "false belief: Bare Pods are as good as replicas." in report
+    assert "A deleted Pod is replaced only if it belongs to the Deployment." in report and "belief" not in report
 
 
 @pytest.mark.slow
