@@ -5,7 +5,7 @@ from textwrap import indent
 
 from k8scourse.checking.result import AnswerProblem, Diagnosis, GoalResult, TaskResult, as_background
 from k8scourse.kube.machinery.text import pluralize
-from k8scourse.views.drawing.markup import Child, Html, element, fragment, prose
+from k8scourse.views.drawing.markup import Child, Html, element, fragment, prose, prose_with_buttons
 
 _STATUS_LABELS = {"passed": "passed", "failed": "failed", "pending": "not checked yet", "unanswered": "no answer"}
 _STATUS_SYMBOLS = {"passed": "✔", "failed": "✘", "pending": "○", "unanswered": "○"}
@@ -155,7 +155,9 @@ def _html_goal(goal: GoalResult, *, has_details: bool) -> Html:
 def diagnosis_html(diagnosis: Diagnosis) -> list[Html]:
     """Render a diagnosis with its details."""
     parts = diagnosis.parts(has_details=True)
-    return [element("p", prose(part)) if isinstance(part, str) else element("pre", str(part)) for part in parts]
+    return [
+        element("p", prose_with_buttons(one)) if isinstance(one, str) else element("pre", str(one)) for one in parts
+    ]
 
 
 def _html_problem(problem: AnswerProblem, words: str) -> Html:

@@ -1,6 +1,5 @@
 """HTML helpers that escape untrusted text and replace unprintable characters."""
 
-import re
 from collections.abc import Sequence
 
 from k8scourse.grading.sanitize import printable
@@ -16,7 +15,7 @@ def element(name: str, /, *children: Child, **attributes: str) -> Html:
 
 def prose(text: str) -> Html:
     """Render text as HTML, formatting spans in backticks as code, and a button's name in `**` as bold."""
-    return Html(re.sub(r"\*\*(\w[\w ]*)\*\*", r"<b>\1</b>", markup.prose(printable(text))))
+    return markup.prose_with_buttons(printable(text))
 
 
 def table(caption: Child, columns: Sequence[str], rows: Child) -> Html:

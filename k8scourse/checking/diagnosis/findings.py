@@ -114,7 +114,7 @@ def _miscounted(case: FailedTest, count: ObjectCount) -> Iterable[Object]:
     """Return the objects that should be gone and are being deleted, or those that should count and do not."""
     argument = case.expectation.argument
     if len(count.matching) > argument["equals"]:
-        return [obj for obj in count.matching if "deletionTimestamp" in obj["metadata"]]
+        return [{"kind": argument["kind"], **obj} for obj in count.matching if "deletionTimestamp" in obj["metadata"]]
     if argument["kind"] != "Pod" or "selector" not in argument:
         return [{"kind": argument["kind"], **obj} for obj in count.others]
     return workloads_for(case.end, argument["selector"], argument.get("namespace", "default"))

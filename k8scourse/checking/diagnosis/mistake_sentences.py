@@ -225,7 +225,8 @@ def missing_field(case: Case, candidate: CandidateEdit) -> str:
         return ""
     # Choosing a field for work that is not begun, or finding a label, is left to the learner.
     is_field = isinstance(change.path[-1], str) and set(change.path[-2:-1]).isdisjoint(LABEL_FIELDS)
-    if not (is_field and (case.is_open or (candidate.is_own and case.is_guided))):
+    is_told = case.is_open or (candidate.is_own and case.is_guided) or change.path[-1] in case.stated_words
+    if not (is_field and is_told):
         return ""
     return f"{_holder(case, change)} has no {code(change.path[-1])} {place(change.path)}."
 

@@ -320,6 +320,8 @@ def _stands_for(surplus: Change, needed: Change) -> bool:
     if surplus.new is not MISSING:  # The solution leaves that field to its default.
         return (key, surplus.old) == (wanted, needed.new)
     own, others = _leaves(surplus.path, surplus.old), _leaves(needed.path, needed.new)
+    if surplus.target != needed.target and ("metadata" in surplus.path) != ("metadata" in needed.path):
+        return False  # A label is not the selector that asks for it.
     if surplus.target != needed.target and surplus.path == needed.path:
         return True
     if hyphen_edit(surplus, needed):

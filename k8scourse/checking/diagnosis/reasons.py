@@ -25,13 +25,15 @@ def reason_lines(case: Case, findings: Iterable[Finding] | None = None, *, is_ow
     lines = [found.because] if isinstance(found, Counterexample) and findings is None and not case.findings else []
     if case.hides_faults and not (is_own_mistake or case.written(case.result.source).is_new):
         lines = []
+    said: set[str] = set()
     for finding in case.findings if findings is None else findings:
         if not case.hides_faults or is_own_mistake or _is_own(case, finding):
-            lines += _lines(case, finding)
+            lines += _lines(case, finding, said)
     return tuple(line[:_MAX_LINE_LENGTH] for line in dict.fromkeys(lines) if line and not case.gives_away(line))
 
 
-def _lines(case: Case, finding: Finding) -> list[str]:
+def _lines(case: Case, finding: Finding, said: set[str]) -> list[str]:
+    """Word a finding without the sentences that an earlier one has *said*, and add its own to those."""
     sentences = [finding.lead]
     lines = []
     node_groups: Sequence[Reason] = ()
@@ -48,7 +50,9 @@ def _lines(case: Case, finding: Finding) -> list[str]:
             sentences += map(_capitalized, (symptom, cause))
         if reason.code == Code.UNSCHEDULABLE and len(reason.causes) > 1:
             node_groups = reason.causes
-    return [plain(" ".join(dict.fromkeys(filter(None, sentences)))), *lines]
+    new = [sentence for sentence in dict.fromkeys(sentences) if sentence and sentence not in said]
+    said.update(new)
+    return [plain(" ".join(new)), *lines]
 
 
 def _capitalized(text: str) -> str:

@@ -79,7 +79,9 @@ def search(case: Case, trials: Trials, known: Fix | None = None) -> Steps[Search
         obstacle = _earlier_obstacle(blocked, diagnosis, mistake)
         if obstacle and (found := (yield from _if_in_the_way(case, trials, obstacle))):
             return found
-    return Search(_after_refusal(obstacle, diagnosis, fix) if obstacle else diagnosis, mistake, known is None)
+    if obstacle and not (fix and _is_about_another_object(case, obstacle.command)):
+        diagnosis = _after_refusal(obstacle, diagnosis, fix)
+    return Search(diagnosis, mistake, known is None)
 
 
 def _explained(case: Case, mistake: Mistake | None) -> Diagnosis:
@@ -119,6 +121,14 @@ def _if_in_the_way(case: Case, trials: Trials, obstacle: Obstacle) -> Steps[Sear
     """Return the diagnosis of an obstacle, or None if it is a refusal and no trial shows that overcoming it helps."""
     tested = yield from _with_mistake(case, trials, obstacle)
     return tested or (None if obstacle.refusal else Search(obstacle.diagnosis))
+
+
+def _is_about_another_object(case: Case, command: CommandRecord | None) -> bool:
+    """Return whether the test has failed on a setting of an object that a refused command does not name."""
+    witness = case.failure and case.failure.about
+    if not (witness and command and case.is_about_settings):
+        return False
+    return not (command.used_files or mentions(command, [witness[2]]))
 
 
 def _after_refusal(obstacle: Obstacle, diagnosis: Diagnosis, fix: Fix | None) -> Diagnosis:

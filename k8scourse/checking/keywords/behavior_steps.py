@@ -92,7 +92,7 @@ def _seconds_to_fail(settings: Object) -> int:
     "{kind: Deployment, name: web}",
     fields("kind name", "namespace", kind=choice(*WORKLOADS)),
     is_symptom=True,
-    reasons={"pods_not_ready": "the {title} lacks ready Pods"},
+    reasons={"pods_not_ready": "not all Pods that the {title} needs are ready"},
 )
 def all_ready(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     """The workload has Pods, and all are ready, whatever its `replicas`."""

@@ -81,12 +81,13 @@ def effects(context: ScenarioContext, argument: Argument) -> UnmetExpectation | 
     list_of(fields("kind name has", "namespace container", has=MAPPING)),
     is_symptom=True,
     is_about_settings=True,
-    reasons={"not_begun": "the settings that the other goals are about are still as they were at the start"},
+    reasons={"not_begun": "this goal counts only once you have made the change that the task asks for in the {title}"},
 )
 def changed(context: ScenarioContext, entries: Sequence[Argument]) -> UnmetExpectation | None:
     """Passes once the learner has changed one of the listed `effects`, which describe the starting state."""
     is_changed = any(_first_unmet(context, entry, is_same_fact) for entry in entries)
-    return None if is_changed else UnmetExpectation(failure_reason("not_begun"))
+    titles = " or the ".join(dict.fromkeys(map(title, entries)))
+    return None if is_changed else UnmetExpectation(failure_reason("not_begun", title=titles))
 
 
 def _first_unmet(context: ScenarioContext, argument: Argument, meets: _Test) -> UnmetExpectation | None:

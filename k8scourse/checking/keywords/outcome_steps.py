@@ -49,7 +49,7 @@ _CANNOT_START = (126, 127, 128)
     fields("kind name", "namespace prints keeps", exactly=FLAG, completes=FLAG, only_starts=FLAG, restarted=FLAG),
     is_symptom=True,
     reasons={
-        "not_ready": ["the {title} lacks ready Pods", "({state})"],
+        "not_ready": ["not all Pods that the {title} needs are ready", "({state})"],
         "not_completed": ["the {title} does not complete", "({state})"],
         "not_started": ["the {title} does not start its program", "({state})"],
         "keeps_restarting": "a container of the {title} keeps restarting",

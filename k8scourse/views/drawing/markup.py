@@ -77,6 +77,11 @@ def prose(text: str) -> Html:
     return Html(_CODE.sub(r"<code>\1</code>", escape(text)))
 
 
+def prose_with_buttons(text: str) -> Html:
+    """Render *text* as `prose` does, with a button's name in `**` as bold."""
+    return Html(re.sub(r"\*\*(\w[\w ]*)\*\*", r"<b>\1</b>", prose(text)))
+
+
 def breakable(text: str) -> Html:
     """Escape *text* and insert line break opportunities in long resource names and verbs."""
     marked = escape(text).replace("deletecollection", "delete<wbr>collection")

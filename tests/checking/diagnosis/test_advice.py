@@ -56,6 +56,8 @@ def dead_end(attempt: Attempt) -> tuple[int, str]:
             return edits, f"this breaks a rule:\n{diagnosis}"
         # Graded work may be told only to take its mistake back.
         has_only_undone = diagnosis.remedy[-1].kind == "undo"
+        if has_only_undone and not attempt.task.policy.shows_edits and diagnosis.source:
+            return edits, ""  # Undo leaves the file as it is, and its edit is the learner's to find.
         if not has_only_undone and (result.earned < before.earned or after.diagnosis == goal.diagnosis):
             return edits, f"this makes no progress:\n{diagnosis}"
     return edits, "" if result.complete else f"the advice does not end:\n{result}"

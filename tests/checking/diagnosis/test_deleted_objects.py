@@ -60,5 +60,5 @@ def test_check_does_not_offer_back_an_object_that_the_solution_replaces(tmp_path
     attempt = Attempt.open("rbac/close-escalation-path", tmp_path)
     attempt.run(f"kubectl delete clusterrolebinding {attempt.variant.values['installer']}\n{other_work}")
     text = attempt.run("course check").stdout
-    assert "`operator` cannot" in text
+    assert "what no rule allows is forbidden" in text
     assert "Undo" not in text

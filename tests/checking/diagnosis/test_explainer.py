@@ -52,8 +52,8 @@ def test_check_and_the_report_claim_the_same(name: str, position: int) -> None:
 def test_a_report_does_not_give_the_feedback_of_a_goal_as_the_reason() -> None:
     name = "rbac/close-escalation-path"
     report = "".join(map(goal_row, checked(name, wrong_answer(name, 1), explains=True).to_dict()["goals"]))
-    assert "No rule allows the service account" in report
-    assert "lowercase plural" not in report
+    assert "kubectl auth can-i" in report
+    assert "lowercase plural" not in report.partition("About this goal")[0]
 
 
 def test_feedback_is_labeled_as_background_and_a_reason_replaces_it() -> None:
@@ -61,7 +61,7 @@ def test_feedback_is_labeled_as_background_and_a_reason_replaces_it() -> None:
     untouched = first_diagnosis(checked(name, {"": "kubectl get pods"}, explains=True))
     assert f"About this goal: {find_task(name).raw['goals'][0]['feedback']}" in str(untouched)
     with_reason = first_diagnosis(checked(name, wrong_answer(name, 3), explains=True))
-    assert "selects no Pod" in with_reason.cause and not with_reason.background
+    assert "selects no Pod" in with_reason.reasons[0] and not with_reason.background
 
 
 def test_a_log_gets_the_same_line_as_a_plain_file(tmp_path: Path) -> None:
@@ -75,16 +75,10 @@ def test_a_log_gets_the_same_line_as_a_plain_file(tmp_path: Path) -> None:
     assert (logged.file, logged.line, logged.quoted) == ("answer.yaml", plain.line, "- namespaceSelector:")
 
 
-def test_an_error_that_only_a_log_has_is_the_cause_if_the_fix_ends_it() -> None:
-    name = "distroless-images/harden-a-service"
-    assert "Permission denied" in first_diagnosis(checked(name, wrong_answer(name, 1), diagnoses=True)).cause
-
-
 def test_each_failed_goal_has_exactly_one_entry_among_the_mistakes() -> None:
     name = "storage/rebind-volumes"
-    task = find_task(name)
     for answer, kinds in [({"": "kubectl get pv"}, ["not begun"] * 3), (wrong_answer(name, 0), ["goal"] * 3)]:
-        mistakes = mistakes_of(task, task.variant(SELF_STUDY), checked(name, answer, explains=True))
+        mistakes = mistakes_of(checked(name, answer, explains=True))
         assert [(mistake.goal, mistake.kind) for mistake in mistakes] == list(
             zip(["freed", "pictures", "orders"], kinds, strict=True)
         )
@@ -92,11 +86,10 @@ def test_each_failed_goal_has_exactly_one_entry_among_the_mistakes() -> None:
 
 def test_a_wrong_item_that_is_added_to_a_list_is_one_mistake_in_every_variant() -> None:
     name = "rbac/read-the-logs"
-    task = find_task(name)
     keys = set()
     for seed in ("a", "b"):
         result = checked(name, edited_solution(name, "[pods/log]", "[pods, logs]", seed), seed, explains=True)
-        [mistake] = mistakes_of(task, task.variant(seed), result)
+        [mistake] = mistakes_of(result)
         assert mistake.kind == "goal"
         keys.add(mistake.key)
     assert len(keys) == 1

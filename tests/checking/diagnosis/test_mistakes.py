@@ -33,7 +33,7 @@ pytestmark = [pytest.mark.slow, pytest.mark.filterwarnings("error::RuntimeWarnin
         (
             "storage/cheap-disks",
             {"ebs.csi.aws.com": "aws-ebs", "st1": "hdd"},
-            {"provisioner: aws-ebs": "csidrivers", "type: hdd": "hdd"},
+            {"provisioner: aws-ebs": "provisioner `aws-ebs`", "type: hdd": "hdd"},
         ),
     ],
 )

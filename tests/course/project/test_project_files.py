@@ -97,7 +97,7 @@ def test_a_missing_object_is_not_given_a_name_that_the_learner_may_choose(tmp_pa
     attempt.write("shop/policies.yaml", default_deny)
     report = attempt.run("kubectl apply -f shop/ > /dev/null; course check").stdout
     assert "1 of 5 goals" in report
-    assert "NetworkPolicy `" not in report
+    assert set(re.findall(r"NetworkPolicy `?([\w-]+)`", report)) <= {"default-deny"}
 
 
 def test_a_rejected_file_is_named_while_the_goals_that_need_it_fail(tmp_path: Path) -> None:

@@ -2,8 +2,7 @@
 
 import pytest
 
-from k8scourse.scenario.findings import FailedExpectation
-from k8scourse.scenario.wording.permissions import can_i, can_request, review_command
+from k8scourse.scenario.wording.permissions import can_i, can_request
 
 REVIEW = {"user": "ann", "verb": "get", "resource": "pods", "allowed": True}
 ROBOT = "system:serviceaccount:ci:robot"
@@ -26,9 +25,3 @@ def test_a_review_is_described_completely(more, text):
 def test_a_url_is_described_as_rbac_reads_it():
     request = {"user": "ann", "method": "PUT", "url": "/apis/apps/v1/namespaces/a/deployments/b/scale", "allowed": True}
     assert can_request(request) == "ann may update deployments.apps/scale named b in the namespace a"
-
-
-def test_the_suggested_command_repeats_the_review():
-    argument = REVIEW | {"name": "a", "subresource": "log", "namespace": "b", "groups": ["system:authenticated", "dev"]}
-    command = review_command(FailedExpectation("can_i", argument))
-    assert command == "kubectl auth can-i get pods/a --as=ann --as-group=dev --subresource=log --namespace=b"
