@@ -279,9 +279,7 @@ def _describe_tasks(course: Course, assignment: Assignment, earlier: Mapping[str
         if not is_built_in(one) and not one.policy.has_notebook:
             print(f"{one.id} is a practice task. Learners get it with its solution from `k8scourse course build`.")
         if one.id != one.source_id:
-            print(
-                f"{one.source_id} is in another assignment too. Here it is {one.id}, with its own values, log and grade."
-            )
+            print(f"{one.source_id} is in two assignments. Here it is {one.id}, with its own values, log and grade.")
         records = {seed: entry for seed, entry in one.assigned.items() if entry.version not in earlier_versions(one)}
         if any(not asks_the_same(one, one.variant(seed), entry.version) for seed, entry in records.items()):
             print(f"{one.id} has changed. An answer to its earlier version is pending if it now loses points.")
