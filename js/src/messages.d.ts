@@ -366,8 +366,16 @@ export interface CardFault {
  * Why a goal has failed.
  */
 export interface CardDiagnosis {
-  cause: string;
-  rule: string;
+  observed: string;
+  listing:
+    | [
+        "command" | "table" | "edit",
+        string,
+        ["plain" | "decisive" | "added" | "removed" | "gap", string, [number, number]][]
+      ]
+    | null;
+  folds_listing: boolean;
+  explanation: string[];
   place: string;
   file: string;
   line: number | null;
@@ -381,7 +389,7 @@ export interface CardDiagnosis {
     | string
   )[];
   has_fix: boolean;
-  details: string[];
+  steps: string[];
 }
 /**
  * A goal or a question.
