@@ -42,7 +42,6 @@ _RBAC_KINDS = ("Role", "ClusterRole", "RoleBinding", "ClusterRoleBinding")
     words=permissions.can_i,
     is_symptom=True,
     is_about_settings=True,
-    depends_on=_RBAC_KINDS,
 )
 def can_i(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     """A SubjectAccessReview for exactly this user and these `groups` has this result."""
@@ -110,7 +109,6 @@ def _review(
     words=permissions.can_request,
     is_symptom=True,
     is_about_settings=True,
-    depends_on=_RBAC_KINDS,
 )
 def can_request(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     """The API server allows or denies this request. Any change that it makes is discarded."""

@@ -31,9 +31,6 @@ if TYPE_CHECKING:
     from k8scourse.scenario.response import ActionResponse
     from k8scourse.simulation.journal import Reason, Subject
 
-ROUTERS = ("Service", "Ingress", "HTTPRoute", "Gateway")
-AUTOSCALERS = ("HorizontalPodAutoscaler", "ScaledObject")
-
 
 class NotSimulatedError(K8sCourseError):
     """A scenario needs a feature that is not simulated."""
@@ -88,8 +85,6 @@ class Properties(TypedDict, total=False):
     reasons: Mapping[str, str | list[str]]
     is_symptom: bool
     is_about_settings: bool | Callable[[Any], bool]
-    is_momentary: bool
-    depends_on: tuple[str, ...]
     visits_shop: bool
     is_page: bool | Callable[[Any], bool]
     counts_requests: bool
@@ -115,8 +110,6 @@ class Keyword:
         reasons: The words for each code of `failure_reason` that its handler gives.
         is_symptom: What it finds is never a planted fault itself, so a diagnosis may show it.
         is_about_settings: Its result is the same whatever a container does. This may depend on the argument.
-        is_momentary: It looks only at the end of a test, so a wait that is over by then does not explain it.
-        depends_on: The kinds that decide its result, although it names no such object.
         visits_shop: It depends on all workloads and Services of the shop.
         is_page: It expects that visitors get a working page. This may depend on the argument.
         counts_requests: It looks at the visitors' past requests, which are not traced otherwise.
@@ -137,8 +130,6 @@ class Keyword:
     reasons: Mapping[str, str | list[str]] = field(default_factory=dict)
     is_symptom: bool = False
     is_about_settings: bool | Callable[[Any], bool] = False
-    is_momentary: bool = False
-    depends_on: tuple[str, ...] = ()
     visits_shop: bool = False
     is_page: bool | Callable[[Any], bool] = False
     counts_requests: bool = False

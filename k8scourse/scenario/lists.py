@@ -33,7 +33,6 @@ def _name(obj: Mapping[str, Any]) -> str:
     fields("kind equals", "apiVersion namespace selector field_selector name_matches", where=MAPPING, equals=COUNT),
     words=wording.count,
     is_symptom=True,
-    is_momentary=True,
 )
 def count(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     """There are exactly this many such objects."""
@@ -65,7 +64,6 @@ def _matches_filters(context: ScenarioContext, obj: Mapping[str, Any], argument:
     ),
     words=wording.names,
     is_symptom=True,
-    is_momentary=True,
 )
 def names(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     """The objects have exactly these names, in alphabetical order."""

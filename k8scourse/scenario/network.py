@@ -5,7 +5,7 @@ from typing import Any
 
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.failure_reasons import FailureReason, failure_reason
-from k8scourse.scenario.keywords import ROUTERS, UndefinedNameError, UnmetExpectation, expectation
+from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, expectation
 from k8scourse.scenario.schemas import (
     FLAG,
     INTEGER,
@@ -33,7 +33,6 @@ _RESOLUTION = either(choice("nxdomain"), one_field_of(cluster_ip_of=TEXT, pod_ip
     "{from: shop/web, to: shop/db, port: 5432, allowed: true}",
     fields("from to port allowed", port={**POSITIVE, "maximum": 65535}, protocol=_PROTOCOL, allowed=FLAG),
     words=wording.connect,
-    depends_on=("NetworkPolicy",),
 )
 def connect(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     """The NetworkPolicies allow or deny this connection, even if nothing listens on the port.
@@ -59,7 +58,6 @@ def connect(context: ScenarioContext, argument: Argument) -> UnmetExpectation | 
         denied=list_of(list_of(TEXT, minItems=2, maxItems=2)),
     ),
     words=wording.connect_matrix,
-    depends_on=("NetworkPolicy",),
 )
 def connect_matrix(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     """These connections among the Pods are denied, and all others are allowed."""
@@ -85,7 +83,6 @@ def connect_matrix(context: ScenarioContext, argument: Argument) -> UnmetExpecta
     fields("url service", service=of_type("string", "null")),
     is_symptom=True,
     is_about_settings=True,
-    depends_on=ROUTERS,
 )
 def route(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     """An Ingress sends this URL to this Service."""
@@ -107,7 +104,6 @@ def route(context: ScenarioContext, argument: Argument) -> UnmetExpectation | No
     fields("host resolves", "namespace", resolves=_RESOLUTION),
     words=wording.dns,
     is_symptom=True,
-    depends_on=ROUTERS,
 )
 def dns(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     """The name resolves like this for a Pod in the `namespace`. The other results are `pod_ips_of`, `cname` and

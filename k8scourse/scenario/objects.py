@@ -11,7 +11,7 @@ from k8scourse.scenario.comparisons import effective_value, satisfies
 from k8scourse.scenario.context import ScenarioContext, subject_of
 from k8scourse.scenario.failure_reasons import failure_reason
 from k8scourse.scenario.findings import FieldValue, ObjectMissing, ObjectPresent, Observed
-from k8scourse.scenario.keywords import AUTOSCALERS, UndefinedNameError, UnmetExpectation, expectation
+from k8scourse.scenario.keywords import UndefinedNameError, UnmetExpectation, expectation
 from k8scourse.scenario.schemas import (
     ANYTHING,
     CONDITION_STATUS,
@@ -104,7 +104,6 @@ def terminating(context: ScenarioContext, argument: Argument) -> UnmetExpectatio
     {"allOf": [_FIELD, either(*({"required": [name]} for name in _COMPARISONS))]},
     words=wording.field,
     is_about_settings=lambda argument: not str(argument.get("path", "")).startswith("status"),
-    is_momentary=True,
 )
 def field(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     """The field has this value.
@@ -160,7 +159,6 @@ def reason_and_message_match(found: Mapping[str, Any], argument: Argument) -> bo
     ),
     words=wording.condition,
     is_symptom=True,
-    is_momentary=True,
 )
 def condition(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     """The object has this condition."""
@@ -217,8 +215,6 @@ def _event_matches(item: Mapping[str, Any], argument: Argument) -> bool:
     {"allOf": [_REPLICAS, {"anyOf": [{"required": ["equals"]}, {"required": ["steps"]}]}]},
     words=wording.replicas,
     is_symptom=True,
-    is_momentary=True,
-    depends_on=AUTOSCALERS,
 )
 def replicas(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
     """The workload is scaled to this number, whether or not its Pods are ready."""

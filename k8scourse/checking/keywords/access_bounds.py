@@ -13,7 +13,6 @@ from k8scourse.analysis.reasons.words import policies_phrase
 from k8scourse.checking.answer_cluster import AnswerBackend, answer_backend
 from k8scourse.checking.counterexamples import Counterexample, permission_witness
 from k8scourse.checking.keywords.doubts import doubt_about_connection
-from k8scourse.checking.objects import RBAC_KINDS
 from k8scourse.kube.apiserver.authorization.rules import rule_allows
 from k8scourse.kube.apiserver.request import RequestInfo
 from k8scourse.kube.networking.policies.network import ClusterNetwork
@@ -52,7 +51,6 @@ _ROLES = {"egress": "source", "ingress": "destination"}
     "connections",
     "{to: {app: db}, only_from: [{app: api}]}",
     {**_CONNECTIONS, "dependentRequired": _NEEDED_KEYS, "minProperties": 1},
-    depends_on=("NetworkPolicy",),
     words=lambda _: "the policies allow the required connections and no others",
 )
 def connections(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
@@ -137,7 +135,6 @@ def _missing_connection(network: ClusterNetwork, connection: Connection, directi
     {**fields(required=list_of(_GRANT), permitted=list_of(_GRANT)), "minProperties": 1},
     needs_start=lambda argument: "permitted" in argument,
     is_about_settings=True,
-    depends_on=RBAC_KINDS,
     words=lambda _: "RBAC grants the required permissions and no others",
 )
 def permissions(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:

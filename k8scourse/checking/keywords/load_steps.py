@@ -3,7 +3,7 @@
 from k8scourse.checking.answer_cluster import AnswerBackend, answer_backend
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.failure_reasons import failure_reason
-from k8scourse.scenario.keywords import AUTOSCALERS, UnmetExpectation, action, expectation
+from k8scourse.scenario.keywords import UnmetExpectation, action, expectation
 from k8scourse.scenario.schemas import COUNT, FLAG, MAPPING, NUMBER, POSITIVE, fields
 from k8scourse.scenario.wording import objects
 from k8scourse.scenario.wording.fields import Argument
@@ -54,7 +54,6 @@ def deliver(context: ScenarioContext, argument: Argument) -> None:
     "{target: deployment/shop, pod_minutes_at_most: 70}",
     {**fields("target", "namespace", **dict.fromkeys(_BOUNDS, NUMBER)), "minProperties": 2},
     is_symptom=True,
-    depends_on=AUTOSCALERS,
     words=objects.load_report,
     reasons={"load_exceeds": "the load results in {amount:.0f} {unit}"},
 )

@@ -29,7 +29,7 @@ from k8scourse.kube.networking.request import OUTSIDE
 from k8scourse.kube.networking.request_trace import REACHED, RequestTrace
 from k8scourse.scenario.context import ScenarioContext, subject_of
 from k8scourse.scenario.failure_reasons import FailureReason, failure_reason
-from k8scourse.scenario.keywords import ROUTERS, UnmetExpectation, expectation
+from k8scourse.scenario.keywords import UnmetExpectation, expectation
 from k8scourse.scenario.schemas import COUNT, FLAG, TEXTS, fields
 from k8scourse.scenario.wording.commands import visit_command
 from k8scourse.scenario.wording.fields import Argument
@@ -232,7 +232,6 @@ def _lost_file(backend: AnswerBackend, obj: Object, path: str, name: str) -> Ite
         "url workloads", "namespace page", workloads=TEXTS, status=COUNT, exactly=FLAG, own_page=FLAG, external=FLAG
     ),
     is_symptom=True,
-    depends_on=ROUTERS,
     reasons={
         "request_unanswered": "a request for {target} reaches no Pod ({outcome})",
         "request_misrouted": "a request for {target} reaches a Pod of `{pod}` instead",

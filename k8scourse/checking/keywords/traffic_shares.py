@@ -12,7 +12,7 @@ from k8scourse.kube.machinery.labels import parse_selector
 from k8scourse.kube.networking.request_trace import RequestTrace
 from k8scourse.scenario.context import ScenarioContext
 from k8scourse.scenario.failure_reasons import failure_reason
-from k8scourse.scenario.keywords import ROUTERS, UnmetExpectation, expectation
+from k8scourse.scenario.keywords import UnmetExpectation, expectation
 from k8scourse.scenario.schemas import COUNT, LABELS, fields
 from k8scourse.scenario.wording import network
 from k8scourse.scenario.wording.commands import visit_command
@@ -24,7 +24,6 @@ from k8scourse.scenario.wording.fields import Argument
     '{url: "http://shop.example/", pods: track=canary, percent: 10}',
     fields("url", "gateway pods workload location", headers=LABELS, status=COUNT, percent={**COUNT, "maximum": 100}),
     is_symptom=True,
-    depends_on=ROUTERS,
     words=network.traffic,
     reasons={
         "gateway_missing": "there is no Gateway `{gateway}` with an address",

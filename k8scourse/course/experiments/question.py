@@ -14,12 +14,12 @@ from k8scourse.checking.answer_cluster import AnswerBackend, Moment
 from k8scourse.checking.counterexamples import Counterexample
 from k8scourse.checking.diagnosis.case import expectation_of
 from k8scourse.checking.goal_runner import GoalRunner
+from k8scourse.checking.last_requests import failure_since
 from k8scourse.checking.recording import RecordedTest, record_test
 from k8scourse.checking.starting_state import BrokenTaskError, run_steps
 from k8scourse.checking.undecided import undecided_problem
 from k8scourse.course.experiments.measurements import MEASUREMENTS, Measurement
 from k8scourse.errors import K8sCourseError
-from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.machinery.reasons import Code, subject_of
 from k8scourse.kube.networking.policies.endpoints import POD
 from k8scourse.kube.networking.request import OUTSIDE
@@ -161,12 +161,7 @@ def _recorded_cause(runner: GoalRunner, cluster: Cluster, failure: Failure) -> s
 
 def _failed_request(cluster: Cluster) -> str:
     """Say why the last request of a Pod's command has failed, such as the one that was to store the data."""
-    kubelet = cluster.view.find_component(Kubelet)
-    request = kubelet and kubelet.tools.processes.last_request
-    if not (request and request.has_failed):
-        return ""
-    sender = cluster.view.network.at(request.source)
-    why = cluster.request(str(sender), request.url).why if sender.kind == POD else None
+    why = failure_since(cluster)
     return _root_cause(cluster, follow(cluster, why)) if why else ""
 
 
