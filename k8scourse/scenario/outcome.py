@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from typing import Literal
 
 from k8scourse.scenario.model import Scenario
+from k8scourse.scenario.response import ActionResponse
 from k8scourse.simulation.journal import Reason, Subject
 
 ScenarioStatus = Literal["ok", "FAIL", "skip"]
@@ -22,7 +23,8 @@ class Failure:
     ``place`` is the path within the scenario (``do[2].check[0]``) and ``line`` is its line in the file. ``expected``
     and ``found`` are strings or objects from k8scourse.scenario.findings. ``time`` is the virtual time in nanoseconds
     since the epoch and ``elapsed`` is in nanoseconds since the start; both are None if no cluster was created. ``why``
-    lists the relevant component decisions, if known. The other fields are those of the `UnmetExpectation`.
+    lists the relevant component decisions, if known. ``after`` is the latest response before it. The other fields are
+    those of the `UnmetExpectation`.
     """
 
     kind: FailureKind
@@ -38,6 +40,7 @@ class Failure:
     command: str = ""
     shows: str = ""
     behind: Sequence[Subject] = ()
+    after: ActionResponse | None = None
 
 
 @dataclass(frozen=True, slots=True)

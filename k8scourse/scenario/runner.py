@@ -150,6 +150,7 @@ class ScenarioRun:
             if miss is not None:
                 stop = _Stop("missed", located.path, expected, miss.found)
                 failure = self._failure(stop, self._explain(miss), miss.reason)
+                failure = replace(failure, after=self._context.last)
                 yield replace(failure, about=miss.about, command=miss.command, shows=miss.shows, behind=miss.behind)
 
     def _evaluate(self, name: str, argument: Any) -> UnmetExpectation | None:

@@ -55,7 +55,15 @@ def findings_behind(case: FailedTest, failure: Failure) -> list[Finding]:
     if failure.reason:
         return [_of_present_revision(cluster, follow(cluster, failure.reason))]
     witnesses = _witnesses(case, failure)
-    return findings_about(case, witnesses) or _warnings(cluster, witnesses)
+    return findings_about(case, witnesses) or _refusal(failure) or _warnings(cluster, witnesses)
+
+
+def _refusal(failure: Failure) -> list[Finding]:
+    """Return the error of the test's latest command, if that names the witness and has failed."""
+    last = failure.after
+    if last and last.exit_code and last.stderr and failure.about and failure.about[2] in last.command.split():
+        return [Finding(Severity.ERROR, lead=f"The command of the test has failed: {last.stderr.strip()}")]
+    return []
 
 
 def _warnings(cluster: Cluster, subjects: Sequence[Subject]) -> list[Finding]:

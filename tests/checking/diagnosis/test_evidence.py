@@ -99,3 +99,25 @@ def test_a_report_names_the_binding_that_is_left():
     )
     result = check_answer(task, task.variant(SELF_STUDY), {"": answer}, explains=True)
     assert "`releases`" in next(goal.diagnosis for goal in result.goals if goal.diagnosis).summary
+
+
+@pytest.mark.slow
+def test_a_refused_command_of_the_test_is_the_reason_why_its_object_has_not_changed(tmp_path):
+    attempt = with_mistakes("storage/fast-disk-quota", tmp_path, {r"storage: \d+Gi": "storage: 10Gi"})
+    assert "exceeded quota" in advice_for(attempt).reasons[0]
+
+
+@pytest.mark.slow
+def test_a_refused_command_does_not_open_a_goal_about_another_object(tmp_path):
+    attempt = with_mistakes("storage/expand-the-gallery", tmp_path, {r"kubectl delete .*\n": ""})
+    assert "failed" not in advice_for(attempt).observed
+
+
+def test_a_label_is_not_said_to_belong_where_a_selector_is_wrong(tmp_path):
+    select = """kubectl patch deployment web -p '{"spec": {"template": {"spec": {"nodeSelector": {"%s": "ssd"}}}}}'"""
+    path = "spec.template.spec.nodeSelector.disk"
+    goal = {"expect": [{"field": {"kind": "Deployment", "name": "web", "path": path, "equals": "ssd"}}]}
+    task = python_task(tmp_path, "", goal, solution=f"kubectl label node n1 disk=ssd\n{select % 'disk'}")
+    diagnosis = reply(task, f"kubectl annotate node n1 disk=ssd\n{select % 'disktype'}")
+    assert "wrong object" not in diagnosis.summary
+    assert "patch" in diagnosis.quoted
