@@ -1,4 +1,7 @@
-"""The reasons with which expectations and the course's drills fail. Their words are in failure_reasons.yaml."""
+"""The reasons with which expectations and the course's drills fail.
+
+A keyword declares the words for its own reasons. Those that have no keyword are in failure_reasons.yaml.
+"""
 
 from collections.abc import Mapping
 from functools import cache

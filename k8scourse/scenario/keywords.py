@@ -1,17 +1,20 @@
 """The keywords of goals and scenarios. Each is declared once, by a decorator on its handler.
 
     @expectation(
-        "exists",
-        "{kind: Pod, name: web-0}",
-        fields("kind name", "apiVersion namespace"),
-        words=lambda target: f"the {title(target)} exists",
+        "labeled",
+        "{kind: Pod, name: web-0, key: team}",
+        fields("kind name key", "namespace"),
+        reasons={"label_missing": "the {kind} `{name}` has no label `{key}`"},
     )
-    def exists(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
-        '''The object exists.'''
+    def labeled(context: ScenarioContext, argument: Argument) -> UnmetExpectation | None:
+        '''The object has this label.'''
+        if get_path(context.find(argument), ("metadata", "labels", argument["key"])) is not MISSING:
+            return None
+        return UnmetExpectation(failure_reason("label_missing", **argument), command=get_command(argument, "yaml"))
 
 The decorator takes the name, an example, the schema of the argument and any properties of `Keyword`, and the
 handler's docstring is the meaning. Everything else is derived from this record: the schemas of scenarios and tasks,
-docs/keywords.md, and the function `k8scourse.expect.exists`.
+docs/keywords.md, and the function `k8scourse.expect.labeled`.
 
 The modules that `vocabulary.py` imports declare the keywords that need only a cluster. Those in `checking/keywords`
 also know a task's starting state, and the conformance tests add keywords of their own.
