@@ -63,12 +63,11 @@ def test_the_text_names_the_first_thing_that_fails() -> None:
         "      Not checked yet. It depends on another goal, which must pass first.\n"
         "\n"
         "First thing to fix: It stays.\n"
-        "  location:     line 7 (`- key: a`)\n"
-        "  expected:     exists: {kind: Pod}\n"
-        "  found:        there is no Pod p\n"
-        "  reason:       evicted\n"
-        "                  by n1\n"
-        "  false belief: A myth."
+        "  location: line 7 (`- key: a`)\n"
+        "  expected: exists: {kind: Pod}\n"
+        "  found:    there is no Pod p\n"
+        "  reason:   evicted\n"
+        "              by n1"
     )
 
 
@@ -136,7 +135,7 @@ def test_a_role_without_effect_gets_other_feedback_than_no_role() -> None:
     solution = as_answers(task, load_solution(task).solution, task.variant("1"))[""]
     answer = solution.replace('[""]', '["v1"]').replace('"secrets"', "secret")
     feedback = str(check_answer(task, task.variant("1"), {"": answer}, diagnoses=True))
-    assert '"v1"' in feedback and '"secret"' in feedback
+    assert "No role that is bound here has a rule" in feedback and "resources: [secret]" in feedback
 
 
 @pytest.mark.parametrize(

@@ -97,8 +97,8 @@ def test_goals_are_checked_between_commands_and_never_during_one(tmp_path: Path)
     [observed] = task["goals"][1]["feedback"]
     assert "hello" in view.run("kubectl get pods")["output"]
     goal = view.wait_until_current()["goals"][1]
-    assert "nginx:1.277" in goal["diagnosis"]["cause"]
-    assert observed in " ".join([goal["diagnosis"]["cause"], *goal["diagnosis"]["details"]])
+    assert "nginx:1.277" in goal["diagnosis"]["explanation"][0]
+    assert observed == goal["diagnosis"]["observed"]
     assert not goal["feedback"]
     view.send("undo")
     view.run("kubectl run hello --image=nginx:1.27")

@@ -141,7 +141,8 @@ test("two questions keep separate answers, and a goal's test names that goal", (
 });
 
 function diagnosed(fields) {
-  return [goal("a", "failed", { diagnosis: { cause: "No route.", remedy: [], details: [], ...fields } })];
+  const diagnosis = { observed: "No route.", explanation: [], remedy: [], steps: [], ...fields };
+  return [goal("a", "failed", { diagnosis })];
 }
 
 test("the fix is offered only if there is one and the task allows it", () => {
@@ -161,7 +162,7 @@ test("a diagnosis links to its line, and introduces a group of commands once", (
     ["command", "apply", []],
   ];
   const pane = openPane({
-    goals: diagnosed({ rule: "Ports match.", place: "Line 7", file: "a.yaml", line: 7, remedy }),
+    goals: diagnosed({ explanation: ["Ports match."], place: "Line 7", file: "a.yaml", line: 7, remedy }),
   });
   assert.deepEqual(texts("li p, figcaption"), [
     "No route.",
@@ -176,8 +177,17 @@ test("a diagnosis links to its line, and introduces a group of commands once", (
   assert.deepEqual(pane.showLine.calls, [["a.yaml", 7]]);
 });
 
+test("the command that shows a failure is under the details only if it is folded", () => {
+  const listing = ["command", "kubectl get pods", [["plain", "No resources found"]]];
+  for (const folds_listing of [true, false]) {
+    openPane({ goals: diagnosed({ listing, folds_listing }) });
+    assert.deepEqual(texts("li figcaption"), ["kubectl get pods"]);
+    assert.equal(texts("li details figcaption").length, Number(folds_listing));
+  }
+});
+
 test("an update of the task leaves open the details that the learner has opened", () => {
-  const task = { ...TASK, goals: diagnosed({ details: ["A request."] }), rules: "Keep db." };
+  const task = { ...TASK, goals: diagnosed({ steps: ["A request."] }), rules: "Keep db." };
   const pane = openPane(task, { isDocked: true });
   find("details").open = true;
   pane.update({ ...task, summary: "0 of 1" });

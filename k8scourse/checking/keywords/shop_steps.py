@@ -2,6 +2,7 @@
 
 import re
 import shlex
+from collections.abc import Callable
 from http import HTTPStatus
 
 from k8scourse.analysis.manifests.lineage import pod_templates
@@ -130,7 +131,9 @@ def _parts(cluster: Cluster, *apps: str) -> list[Subject]:
     return [subject_of(obj) for app in apps for obj, labels in pod_templates(cluster) if labels.get("app") == app]
 
 
-def _orders_witness(cluster: Cluster, code: str, key: str, count: int, **facts: int) -> UnmetExpectation:
+def _orders_witness(
+    cluster: Cluster, key: str, count: int, with_log: Callable[[str], FailureReason]
+) -> UnmetExpectation:
     """Return the witness for the length of a list in Redis, with what keeps a worker from taking the next order."""
     pods = cluster.view.informers.list("pods")
     command = ""
@@ -140,7 +143,7 @@ def _orders_witness(cluster: Cluster, code: str, key: str, count: int, **facts: 
     targets = [processes.running(pod, one) for pod in pods if not is_gone(pod) for one in pod["spec"]["containers"]]
     obstacles = (processes.applications.obstacle_of(target) for target in targets if target)
     reason, log = next(filter(any, obstacles), (None, ""))
-    found = failure_reason(code, count=count, log="" if reason else log, **facts)
+    found = with_log("" if reason else log)
     return UnmetExpectation(found, None, reason, command, f"{count}", _parts(cluster, "worker", "redis"))
 
 
@@ -194,7 +197,9 @@ def printed(context: ScenarioContext, count: int) -> UnmetExpectation | None:
     found = count_orders(cluster).printed
     if found >= count:
         return None
-    return _orders_witness(cluster, "orders_unprinted", PRINTED, found, ordered=count)
+    return _orders_witness(
+        cluster, PRINTED, found, lambda log: failure_reason("orders_unprinted", count=found, ordered=count, log=log)
+    )
 
 
 @expectation(
@@ -210,7 +215,7 @@ def waiting(context: ScenarioContext, limit: int) -> UnmetExpectation | None:
     found = count_orders(cluster).waiting
     if found <= limit:
         return None
-    return _orders_witness(cluster, "orders_waiting", WAITING, found)
+    return _orders_witness(cluster, WAITING, found, lambda log: failure_reason("orders_waiting", count=found, log=log))
 
 
 @expectation(

@@ -57,7 +57,7 @@ spec: {storageClassName: gp3, accessModes: [ReadWriteOnce], resources: {requests
 @pytest.mark.parametrize(
     ("manifest", "result", "cause"),
     [
-        (SCALER, "not checked", "set_metric"),
+        (SCALER, "not checked", "its source is not simulated"),
         (SCALER.replace("key: url", "key: uri"), "error", "uri"),
         (SCALER.replace("{name: broker}", "{name: broker, namespace: kube-public}"), "error", "kube-public"),
         (SCALER.replace("Ref: {name: login}", "Ref: {name: logon}"), "error", "logon"),

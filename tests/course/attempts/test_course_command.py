@@ -55,14 +55,14 @@ def test_check_marks_each_goal(tmp_path):
     ("fix", "shows_details", "offers_fix", "more"),
     [
         ((), False, True, []),
-        ((RemedyStep("run", "true"),), True, False, ["Evidence."]),
+        ((RemedyStep("run", "true"),), True, False, ["Before that: Evidence."]),
         ((RemedyStep("run", "true"),), False, True, ["`course fix` shows the fix."]),
     ],
 )
 def test_check_adds_details_on_request_and_mentions_only_an_available_fix(
     tmp_path, fix, shows_details, offers_fix, more
 ):
-    result = result_of("failed", diagnosis=Diagnosis("Cause.", fix=fix, evidence=("Evidence.",)))
+    result = result_of("failed", diagnosis=Diagnosis("Cause.", fix=fix, steps=("Evidence.",)))
     text = describe_check(small_attempt(tmp_path).session, result, shows_details=shows_details, offers_fix=offers_fix)
     assert [line.strip() for line in text.splitlines()[1:-1]] == ["Cause.", *more]
 
