@@ -178,7 +178,7 @@ test("a diagnosis links to its line, and introduces a group of commands once", (
 });
 
 test("the command that shows a failure is under the details only if it is folded", () => {
-  const listing = ["command", "kubectl get pods", [["plain", "No resources found"]]];
+  const listing = ["command", "kubectl get pods", [["plain", "No resources found", []]]];
   for (const folds_listing of [true, false]) {
     openPane({ goals: diagnosed({ listing, folds_listing }) });
     assert.deepEqual(texts("li figcaption"), ["kubectl get pods"]);
