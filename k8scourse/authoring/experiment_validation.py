@@ -95,7 +95,7 @@ def _reason_errors(experiment: Experiment, tries: Mapping[Setting, Try]) -> Iter
 
 def _answer_errors(experiment: Experiment, winning: str, content: Mapping[str, Any]) -> Iterator[str]:
     for key in ("alternatives", "wrong_answers"):
-        for index, entry in enumerate(content.get(key, ())):
+        for index, entry in enumerate(content.get(key, [])):
             old, new = entry.get("replace", ("", ""))
             if old not in winning:
                 yield f"{key}[{index}].replace: its text is not in the first winning setting, which is:\n{winning}"

@@ -217,7 +217,7 @@ class Diagnosis:
     @classmethod
     def from_dict(cls, stored: Mapping[str, Any]) -> Diagnosis:
         """Return the diagnosis that `to_dict` or `dataclasses.asdict` has turned into JSON."""
-        fields = {name: tuple(value) if isinstance(value, list) else value for name, value in stored.items()}
+        fields: dict[str, Any] = {name: tuple(one) if isinstance(one, list) else one for name, one in stored.items()}
         for name in fields.keys() & {"remedy", "fix"}:
             fields[name] = tuple(RemedyStep(**step) for step in fields[name])
         if fields.get("grouping"):

@@ -232,7 +232,7 @@ def _solution_violations(content: Content) -> Iterator[Violation]:
     solution = as_text(content.get("solution", ""))
     texts = solution.values() if isinstance(solution, Mapping) else [solution]
     for key in ("alternatives", "wrong_answers"):
-        for index, entry in enumerate(content.get(key, ())):
+        for index, entry in enumerate(content.get(key, [])):
             yield from _unknown_parts(entry.get("answer"), (key, index, "answer"), names)
             if ("answer" in entry) == ("replace" in entry or "append" in entry):
                 text = "has no single answer; expected `answer`, or `replace` or `append`"

@@ -119,11 +119,11 @@ def test_a_diagnosis_leads_to_its_line_in_the_editor(run_notebook: Callable[...,
     expect(diagnosis.locator("del, ins")).to_have_count(0)
     diagnosis.get_by_role("button", name="Show the fix").click()
     expect(diagnosis.locator("del, ins")).to_have_text(["cpu: 400", "cpu: 400m"], timeout=TIMEOUT_MS)
-    evidence = diagnosis.get_by_text("the Pod web-")
+    expect(diagnosis).to_contain_text("400 requested")
+    evidence = diagnosis.get_by_text("$ kubectl run visitor")
     expect(evidence).to_be_hidden()
     diagnosis.get_by_text("What was tested").click()
     expect(evidence).to_be_visible()
-    expect(evidence).to_contain_text("400 requested")
     # The Pods that request 800 cores come from a template that the learner has replaced.
     expect(diagnosis).not_to_contain_text("800 requested")
     bench.click("web.yaml, line 20")

@@ -332,7 +332,7 @@ class PolicyLinter:
                         for again in other.rules[direction] or ()
                         if again is not rule
                         and covers(again, rule)
-                        and not (covers(rule, again) and again.path > rule.path)
+                        and not (covers(rule, again) and again.path > rule.path)  # pyright: ignore[reportOperatorIssue]
                     ),
                     None,
                 )

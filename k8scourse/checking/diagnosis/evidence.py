@@ -133,8 +133,9 @@ def _where_observed(case: Case) -> str:
 
 def _is_symptom(failure: Failure) -> bool:
     """Return whether what has failed is an action, or an expectation that never finds a planted fault itself."""
-    is_expectation = isinstance(failure.expected, FailedExpectation) and not isinstance(failure.found, FailedAssertion)
-    return not is_expectation or keyword(failure.expected.word).is_symptom
+    if isinstance(failure.found, FailedAssertion) or not isinstance(failure.expected, FailedExpectation):
+        return True
+    return keyword(failure.expected.word).is_symptom
 
 
 def _may_find_fault(case: Case, failure: Failure) -> bool:

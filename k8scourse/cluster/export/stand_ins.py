@@ -129,7 +129,7 @@ def merged_needs(objects: list[Object], coverage: Coverage) -> dict[Reference, O
 def add_stand_ins(objects: Objects, coverage: Coverage) -> dict[Reference, frozenset[str]]:
     """Add what the objects need in order to stay as they are. Return the unknown references, with their keys."""
     needs = merged_needs(list(objects.everything()), coverage)
-    considered = {reference: frozenset(fields.get("data", ())) for reference, fields in needs.items()}
+    considered = {reference: frozenset[str](fields.get("data", ())) for reference, fields in needs.items()}
     _drop_observed_absences(objects, needs)
     for reference, fields in needs.items():
         objects.add(reference[0], stand_in(*reference, **fields))

@@ -520,7 +520,7 @@ def _may_be_better(other: Grade, grade: Grade) -> bool:
     """Return whether *other* replaces a grade that lacks points. Only full points outrank a pending grade."""
     if other.earned is None or grade.earned is None:
         return other.earned in (None, other.points)
-    return (most_points(other), other.earned) > (most_points(grade), grade.earned)
+    return (most_points(other) or 0, other.earned) > (most_points(grade) or 0, grade.earned)
 
 
 def _is_repaired_check(earlier: Grade, grade: Grade) -> bool:

@@ -7,7 +7,7 @@ from contextlib import AbstractContextManager, closing
 from dataclasses import dataclass, replace
 from datetime import datetime
 from pathlib import Path
-from typing import NamedTuple
+from typing import Any, NamedTuple
 
 from k8scourse.errors import K8sCourseError
 from k8scourse.grading.audit import GradeAudit, Reasons
@@ -388,7 +388,7 @@ class AssignmentReview:
                 )
             self._note_entry(gradebook, place)
 
-    def edit_group(self, task: str, mistake: str, *, replaces: str = "", **fields: object) -> None:
+    def edit_group(self, task: str, mistake: str, *, replaces: str = "", **fields: Any) -> None:
         """Set some fields of the `GroupComment` for a mistake. An empty one is removed.
 
         Args:
