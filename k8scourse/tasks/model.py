@@ -204,6 +204,11 @@ class TaskInstance:
     """The IDs of the goals whose results a handout cannot show."""
 
     @property
+    def visible_text(self) -> str:
+        """What the learner has read."""
+        return " ".join([self.text, *(goal.text for goal in self.goals if not goal.is_hidden)])
+
+    @property
     def questions(self) -> tuple[Goal, ...]:
         """The goals that ask a question."""
         return tuple(goal for goal in self.goals if goal.question)

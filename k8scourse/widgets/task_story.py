@@ -203,7 +203,7 @@ class TaskStory:
         policy = self._attempt.task.policy
         # The tests of an incident are written to show only its symptom.
         if recorded.failed_step and policy.hides_faults and not policy.is_from_pool:
-            failure = discreet_caption(recorded.failed_step, failure)
+            failure = discreet_caption(recorded.failed_step, failure, self._attempt.instance.visible_text)
         moments = [(moment.caption, moment.cluster) for moment in recorded.moments]
         return PlayedTest(goal, moments, recorded.started, failure, frozenset(one.id for one in self._observable))
 

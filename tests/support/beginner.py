@@ -131,7 +131,7 @@ def _feedback(card: Mapping[str, Any], place: str) -> Iterator[Text]:
             yield Text(place, line)
         if diagnosis := goal["diagnosis"]:
             steps = [step for step in diagnosis["remedy"] if isinstance(step, str)]
-            for line in (diagnosis["cause"], diagnosis["rule"], *steps, *diagnosis["details"]):
+            for line in (diagnosis["observed"], *diagnosis["explanation"], *steps, *diagnosis["steps"]):
                 yield Text(place, line)
 
 

@@ -327,8 +327,7 @@ class Case:
     @cached_property
     def visible_text(self) -> str:
         """What the learner has read."""
-        instance = self.runner.instance
-        return " ".join([instance.text, *(goal.text for goal in instance.goals if not goal.is_hidden)])
+        return self.runner.instance.visible_text
 
     @cached_property
     def stated_words(self) -> list[str]:

@@ -165,9 +165,10 @@ def _is_visit(failure: Failure) -> bool:
     return isinstance(failure.expected, FailedExpectation) and keyword(failure.expected.word).visits_shop
 
 
-def discreet_caption(failure: Failure, caption: str) -> str:
-    """Return the last caption of a failed test, for a learner who is to find the cause."""
+def discreet_caption(failure: Failure, caption: str, known: str) -> str:
+    """Return the last caption of a failed test, for a learner who is to find the cause, and has read *known*."""
     is_telling = isinstance(failure.found, Counterexample | ActionResponse | CommandOutput) or failure.about
+    is_telling = is_telling or any(value not in known for value in re.findall("`([^`]+)`", caption))
     return sentence(_symptom(failure)) if is_telling or not _is_symptom(failure) else caption
 
 

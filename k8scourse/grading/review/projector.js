@@ -1,5 +1,7 @@
 // Presents the slide of projector_page.py. Its parts appear one at a time, so that the class can guess the next one.
 
+export {}; // A module has names of its own.
+
 /** @type {Record<string, number | undefined>} Remote controls send Page Up and Page Down. */
 const MOVES = { ArrowRight: 1, PageDown: 1, " ": 1, ArrowLeft: -1, PageUp: -1 };
 const MIN_TEXT_SIZE = 0.5;

@@ -1,7 +1,7 @@
 """Raft invariants hold under injected faults, and disabling any rule violates one."""
 
 import pytest
-from hypothesis import given, settings
+from hypothesis import example, given, settings
 from hypothesis import strategies as st
 
 from k8scourse.kube.etcd.raft.core import Raft
@@ -23,10 +23,13 @@ AS_ETCD = {"pre_vote": True, "check_quorum": True, "step_down_on_removal": True}
 
 @pytest.mark.slow
 @given(st.integers(0, 2**32), st.sampled_from([1, 3, 4, 5]), st.sampled_from([PLAIN, AS_ETCD]))
+@example(337067, 4, PLAIN)
 @settings(max_examples=100, deadline=None)
 def test_members_converge_after_any_fault_schedule(seed: int, size: int, options: dict[str, bool]) -> None:
     group = CheckedGroup(range(1, size + 1), options=options)
     run_schedule(group, schedule(seed, group.members, 150))
+    # Raft promises a leader only eventually. In the example, four members split their votes for all of that recovery.
+    group.run_ticks(200)
     assert group.leader
     assert len({tuple(member.values) for member in group.members.values()}) == 1
 
