@@ -330,6 +330,11 @@ class Task:
         return self.policy.is_strict and all(entry.hides_questions for entry in self.assigned.values())
 
     @property
+    def has_plain_view(self) -> bool:
+        """Whether its live view is for beginners, who do not know all its terms yet."""
+        return any("plain" in panel.split("+") for panel in self.raw.get("panels", ()))
+
+    @property
     def has_only_questions(self) -> bool:
         return all(part.kind == "choice" for part in self.parts)
 

@@ -52,6 +52,9 @@ def evidence(case: Case, *, is_own_mistake: bool = False) -> Diagnosis:
         cause=" ".join(filter(None, [stated, note])),
         steps=tuple(step for step in _steps(case) if not case.gives_away(step)),
     )
+    if stated and case.answer.task.has_plain_view:
+        # The simulator's words have terms that these lessons have not introduced.
+        return Diagnosis(observed=seen.cause)
     if seen.reasons and case.shows_edits:
         seen = replace(seen, rule=rule_of(case))
     if _may_find_fault(case, case.failure) and not is_own_mistake:

@@ -50,9 +50,7 @@ def one_mistake(case: Case, trials: Trials, fix: Fix) -> Steps[Mistake]:
         # A wrong path also changes the text of a refused connection, but only the right port ends that refusal.
         return min(helpful, key=lambda mistake: len(_values(case) & _values(mistake.fix.run)))
     # With further steps, an edit may only make the learner's work fit those of the solution.
-    if not (own and fix.is_all_own):
-        return Mistake(None, fix, fix)
-    return Mistake(min(own, key=lambda edit: edit.changes[0].old is MISSING), fix, fix)  # An omission has no line.
+    return Mistake(own[0] if own and fix.is_all_own else None, fix, fix)
 
 
 def _with_only(fix: Fix, edit: CandidateEdit) -> list[CandidateEdit]:

@@ -88,9 +88,10 @@ def _explained(case: Case, mistake: Mistake | None) -> Diagnosis:
     """Join the evidence and the advice."""
     is_own = mistake is not None and mistake.whole.is_all_own
     seen = evidence(case, is_own_mistake=is_own)
-    if mistake and not (case.findings or seen.reasons or seen.cause or case.is_about_settings):
+    has_cause = seen.cause or case.stated_cause  # That may have become the first sentence.
+    if mistake and not (case.findings or seen.reasons or has_cause or case.is_about_settings):
         seen = replace(seen, reasons=_reasons_ended_by(case, mistake.whole, is_own=is_own))
-    if not (seen.cause or seen.rule):
+    if not (has_cause or seen.rule):
         seen = replace(seen, background=background(case, mistake, has_reason=bool(seen.reasons)))
     return advise(case, mistake, seen) if mistake else seen
 

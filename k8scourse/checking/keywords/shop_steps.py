@@ -123,7 +123,10 @@ def failed_visit(cluster: Cluster, found: FailureReason, visit: Visit) -> UnmetE
 
 def _page_command(cluster: Cluster, pipe: str) -> str:
     config = cluster.view.visitors.config if cluster.view.visitors else None
-    return curl_command(f"{config.url} {pipe}", is_external=bool(config.source)) if config else ""
+    if config is None:
+        return ""
+    # Without this header, the shop sends curl a short text in place of the visitors' page.
+    return curl_command(f"-H 'Accept: text/html' {config.url} {pipe}", is_external=bool(config.source))
 
 
 def _parts(cluster: Cluster, *apps: str) -> list[Subject]:
@@ -138,7 +141,8 @@ def _orders_witness(
     pods = cluster.view.informers.list("pods")
     command = ""
     for pod in running_pods(pods, "redis"):
-        command = f"kubectl exec {pod['metadata']['name']} -n {pod['metadata']['namespace']} -- redis-cli llen {key}"
+        script = f"REDISCLI_AUTH=$REDIS_PASSWORD redis-cli llen {key}"
+        command = f"kubectl exec {pod['metadata']['name']} -n {pod['metadata']['namespace']} -- sh -c '{script}'"
     processes = cluster.view.component(Kubelet).tools.processes
     targets = [processes.running(pod, one) for pod in pods if not is_gone(pod) for one in pod["spec"]["containers"]]
     obstacles = (processes.applications.obstacle_of(target) for target in targets if target)

@@ -174,6 +174,9 @@ def _observed_state(found: object, expected: FailedExpectation) -> str:
             return permissions.can_request({**argument, "allowed": not argument["allowed"]}, is_fact=True) or ""
         case "replicas", Observed(value=list() as steps):
             return f"the {objects.title(argument)} was scaled in these steps: {', '.join(map(str, steps))}"
+        case "names", Observed(value=list()) as observed if "field_selector" in argument:
+            selected = f"{objects.plural_kind(argument['kind'])} with `{argument['field_selector']}`"
+            return f"the {selected} are: {_describe_observed(observed, expected.word)}"
         case "raft.same_log", Observed() as observed:
             return _describe_observed(observed, expected.word)
         case word, Observed() as observed if description := describe_expected(expected):

@@ -1,5 +1,7 @@
 """A failed goal shows what its test saw, and the command beside it shows the same."""
 
+import re
+
 import pytest
 
 from k8scourse.checking.checker import check_answer, explainer_of
@@ -16,6 +18,7 @@ from tests.support.python_goals import python_task
 
 pytestmark = pytest.mark.filterwarnings("error::RuntimeWarning")
 
+REPLICA = re.compile(r"from web-\S+")
 NAMES = [name for name in (*task_ids(), *exercise_ids(content_dir("exercises"))) if gives_advice(find_task(name))]
 
 
@@ -33,12 +36,13 @@ def test_the_command_of_each_stored_wrong_answer_shows_what_the_test_saw(name, t
             command, output = shown_by(case, case.failure)
             named = case.failure.command.strip()
             if named and "\n" not in named and not command:
-                # A command is left out if it shows something else. Only Pod Security may keep its client out.
-                assert "violates PodSecurity" in case.end.fork().shell(named).stderr
+                # A command is left out if it shows something else. Only a new Pod may fare otherwise than the visitors:
+                # it may not be admitted, find no node, meet a policy, or reach the one replica that works.
+                assert named.startswith("kubectl run visitor")
             if command and only_reads(command):
                 again = case.end.fork().shell(command)
                 assert case.failure.shows in again.stdout + again.stderr
-                assert output.startswith(again.stdout.rstrip()), command
+                assert REPLICA.sub("", output).startswith(REPLICA.sub("", again.stdout.rstrip())), command
 
 
 def reply(task, answer):
@@ -121,3 +125,12 @@ def test_a_label_is_not_said_to_belong_where_a_selector_is_wrong(tmp_path):
     diagnosis = reply(task, f"kubectl annotate node n1 disk=ssd\n{select % 'disktype'}")
     assert "wrong object" not in diagnosis.summary
     assert "patch" in diagnosis.quoted
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("name", "output"), [("storage/empty-gallery", "6"), ("storage/keep-the-orders", "0")])
+def test_the_commands_for_pictures_and_orders_print_their_number(name, output):
+    task = find_task(name)
+    answers = [as_answers(task, wrong.answer, task.variant(SELF_STUDY)) for wrong in load_solution(task).wrong]
+    results = [check_answer(task, task.variant(SELF_STUDY), one, explains=True, reveals=True) for one in answers]
+    assert output in [goal.diagnosis.output for result in results for goal in result.goals if goal.diagnosis]

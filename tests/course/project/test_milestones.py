@@ -48,7 +48,7 @@ def test_another_design_is_accepted_after_an_experiment(tmp_path, change, experi
         (("albums", "services", "app: albums", "app: albmus"), "albmus"),
         (("settings", "web", "key: staff", "key: STAFF_PASSWORD"), "STAFF_PASSWORD"),
         (("volumes", "redis", "mountPath: /data", "mountPath: /var/data"), "/var/data"),
-        (("volumes", "redis", CLAIM, "hostPath: {path: /orders}"), "`- name: data`"),
+        (("volumes", "redis", CLAIM, "hostPath: {path: /orders}"), "under `spec.template.spec.volumes`"),
         (("autoscaling", "worker", "redis.shop:", "redis:"), "redis:6379"),
         (("autoscaling", "worker", "listName: orders", "listName: odrers"), "odrers"),
     ],
