@@ -160,8 +160,12 @@ def _symptom(failure: Failure) -> str:
         case ConnectionResult(allowed=bool(allowed)) if argument:
             return f"the client {network.connect({**argument, 'allowed': allowed}) or 'gets another result'}"
     if failure.about:
-        return f"a {failure.about[0]} is not yet as the goal asks"
-    return "visitors do not get what the goal asks for" if _is_visit(failure) else "the test finds something else"
+        return f"the {failure.about[0]} that the test looks at is not yet as the goal asks"
+    return (
+        "visitors do not get what the goal asks for"
+        if _is_visit(failure)
+        else "the result is not yet what the goal asks for"
+    )
 
 
 def _is_visit(failure: Failure) -> bool:
