@@ -120,7 +120,7 @@ def test_a_diagnosis_leads_to_its_line_in_the_editor(run_notebook: Callable[...,
     diagnosis.get_by_role("button", name="Show the fix").click()
     expect(diagnosis.locator("del, ins")).to_have_text(["cpu: 400", "cpu: 400m"], timeout=TIMEOUT_MS)
     expect(diagnosis).to_contain_text("400 requested")
-    evidence = diagnosis.get_by_text("$ kubectl run visitor")
+    evidence = diagnosis.get_by_text("kubectl run visitor")
     expect(evidence).to_be_hidden()
     diagnosis.get_by_text("What was tested").click()
     expect(evidence).to_be_visible()
