@@ -21,7 +21,7 @@ import yaml
 from k8scourse.api import Cluster
 from k8scourse.checking import keywords  # noqa: F401 (Importing it declares the keywords.)
 from k8scourse.checking.answer_cluster import AnswerBackend
-from k8scourse.checking.keywords.access_bounds import Counterexample
+from k8scourse.checking.counterexamples import Counterexample
 from k8scourse.errors import K8sCourseError
 from k8scourse.kube.kubectl.output import Output
 from k8scourse.kube.machinery.yaml import read_documents

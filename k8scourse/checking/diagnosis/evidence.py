@@ -46,15 +46,16 @@ def evidence(case: Case, *, is_own_mistake: bool = False) -> Diagnosis:
         return seen
     stated = case.stated_cause.text if case.stated_cause else ""
     note = TIMING_NOTE if case.goal.id in case.runner.timing_dependent else ""
+    cause = " ".join(filter(None, [stated, note]))
+    if stated and case.answer.task.has_plain_view:
+        # The simulator's words have terms that these lessons have not introduced.
+        return Diagnosis(observed=cause)
     seen = replace(
         seen,
         reasons=reason_lines(case, is_own_mistake=is_own_mistake),
-        cause=" ".join(filter(None, [stated, note])),
+        cause=cause,
         steps=tuple(step for step in _steps(case) if not case.gives_away(step)),
     )
-    if stated and case.answer.task.has_plain_view:
-        # The simulator's words have terms that these lessons have not introduced.
-        return Diagnosis(observed=seen.cause)
     if seen.reasons and case.shows_edits:
         seen = replace(seen, rule=rule_of(case))
     if _may_find_fault(case, case.failure) and not is_own_mistake:
