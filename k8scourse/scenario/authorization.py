@@ -26,7 +26,6 @@ Argument = Mapping[str, Any]
 _REVIEWS = "/apis/authorization.k8s.io/v1"
 _ATTRIBUTES = {"api_group": "group", **{name: name for name in ("resource", "subresource", "name", "namespace")}}
 _DENIED_CODES = (401, 403)
-_RBAC_KINDS = ("Role", "ClusterRole", "RoleBinding", "ClusterRoleBinding")
 
 
 @expectation(

@@ -185,11 +185,6 @@ def _lookup(name: str, values: Mapping[str, Any]) -> Any:
     return found
 
 
-def without_variables(text: str) -> str:
-    """Write each variable as documentation writes a placeholder, such as `<app>`."""
-    return re.sub(r"\$\(([a-z][\w.]*)\)", r"<\1>", text)
-
-
 def without_variant(text: str, variant: Variant) -> str:
     """Replace variant values in *text* with `$(name)` and mask the suffixes of generated names."""
     names: dict[str, str] = {}
