@@ -194,7 +194,7 @@ def _with_listing(case: Case, failure: Failure, seen: Diagnosis) -> Diagnosis:
     is_printed = isinstance(failure.found, ActionResponse | CommandOutput | FailedAssertion)
     is_named = bool(name_of_command(command, case.visible_text))
     lacks_file = any(name not in case.answer.files for name in case.output_files)
-    if is_printed and seen.cause and not (is_named or lacks_file):
+    if is_printed and case.stated_cause and not (is_named or lacks_file):
         return replace(seen, observed=seen.cause, cause="", folds_listing=True)
     return replace(seen, folds_listing=not is_printed or lacks_file or (is_named and output in seen.observed))
 

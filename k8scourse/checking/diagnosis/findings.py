@@ -62,7 +62,8 @@ def _refusal(failure: Failure) -> list[Finding]:
     """Return the error of the test's latest command, if that names the witness and has failed."""
     last = failure.after
     if last and last.exit_code and last.stderr and failure.about and failure.about[2] in last.command.split():
-        return [Finding(Severity.ERROR, lead=f"The command of the test has failed: {last.stderr.strip()}")]
+        error = last.stderr.strip().rstrip(".")
+        return [Finding(Severity.ERROR, lead=f"The command of the test has failed: {error}.")]
     return []
 
 

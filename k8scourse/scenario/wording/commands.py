@@ -46,9 +46,11 @@ def curl_command(arguments: str, *, is_external: bool) -> str:
 
 
 def visit_command(url: str, code: int | None, *, is_external: bool) -> tuple[str, str]:
-    """Return the command that prints the status of a response, and what it prints for *code*."""
+    """Return the command that prints the status of a response or why there is none, and what it prints for *code*."""
+    if not code:
+        return curl_command(f"-S {shlex.quote(url)}", is_external=is_external), "curl:"
     command = curl_command(f"-o /dev/null -w 'status %{{http_code}}' {shlex.quote(url)}", is_external=is_external)
-    return command, f"status {code or 0:03}"
+    return command, f"status {code}"
 
 
 def _jsonpath(path: str) -> str:
