@@ -74,12 +74,14 @@ class Embargo:
         return attempts
 
     def without_early_fixes(self, record: LearnerGrades) -> LearnerGrades:
-        """Remove the tested fixes while late work could earn points with them. `answer_keys` guards the others."""
-        if self._is_closed and not self._waiting:
-            return record
+        """Remove the tested fixes while anyone could earn points with them, because reports get passed on.
+
+        `answer_keys` guards against late work on an exercise with a key, so only the deadlines hold its fixes back.
+        """
+        harmless = () if self._waiting else self._items if self._is_closed else self._with_key
 
         def shown(grades: Iterable[Grade]) -> tuple[Grade, ...]:
-            return tuple(grade if grade.exercise in self._with_key else _without_fixes(grade) for grade in grades)
+            return tuple(grade if grade.exercise in harmless else _without_fixes(grade) for grade in grades)
 
         return replace(record, grades=shown(record.grades), earlier=shown(record.earlier))
 

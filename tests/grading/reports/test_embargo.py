@@ -124,3 +124,15 @@ def test_a_report_tells_more_after_the_deadline_and_has_the_fix_once_late_work_i
         reports.append(sent("ada"))
     assert ["RoleBinding" in report.partition("All exercises")[0] for report in reports] == [False, True, True]
     assert [FIX in report for report in reports] == [False, False, True]
+
+
+@pytest.mark.slow
+def test_the_fix_for_a_hidden_goal_waits_for_the_last_deadline_in_the_class(course, monkeypatch) -> None:
+    hide_a_goal()
+    use_worksheet(course, "")
+    course.submit(download("moodle", {"bob": {"a.ipynb": course.notebook("bob", 1)}}))
+    course.grade()
+    assert WITHHELD not in sent("bob") and FIX not in sent("bob")
+    monkeypatch.setattr(history, "clock", lambda: datetime(2031, 1, 3, tzinfo=UTC))
+    course.grade()
+    assert FIX in sent("bob")
