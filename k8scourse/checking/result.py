@@ -304,7 +304,7 @@ class Diagnosis:
         if self.is_correction:
             yield "With this change, the goal is met:"
         for index, step in enumerate(steps):
-            if step.kind == "run" and (index == 0 or steps[index - 1].kind != "run"):
+            if step.kind == "run" and (steps[index - 1].kind != "run" if index else not self.is_correction):
                 yield "Run:" if step is self.remedy[0] else "Then run:"
             yield step.listing or str(step)
 

@@ -191,7 +191,7 @@ class GradeAudit:
             if shown - late_cost - _unseen_penalty(grade, claim.check) > (mark.earned or 0) + _ROUNDING:
                 doubt = self._impossibility(grade, receipt, shown) or f"and lateness explains {late_cost:g}"
                 raise _UnexplainedError(
-                    f"it would earn {mark.earned:g} of {mark.points}, but the hand-in claims that Check showed "
+                    f"it would earn {mark.earned:g} of {mark.points}, but the hand-in says that Check showed "
                     f"{shown}, {doubt}; {_REVIEW}"
                 )
 

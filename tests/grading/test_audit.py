@@ -399,7 +399,7 @@ def test_lost_points_are_divided_among_their_reasons(grade, claim, reasons) -> N
 @pytest.mark.parametrize(
     ("grade", "receipt", "problem"),
     [
-        (scored(4, 5), handed_in(checked(4, 6)), "9 of 10, but the hand-in claims that Check showed 10, and"),
+        (scored(4, 5), handed_in(checked(4, 6)), "9 of 10, but the hand-in says that Check showed 10, and"),
         (scored(penalty=2), handed_in(checked(4, 6)), "Check showed 10"),
         (scored(0, 6), handed_in(checked(4, None)), "4 of the lost points"),
         (scored(4, 0), handed_in(checked(4)), "6 of the lost points"),

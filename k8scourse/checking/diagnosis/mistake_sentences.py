@@ -16,6 +16,7 @@ from k8scourse.kube.machinery.fieldpath import MISSING, get_path
 
 _FREE_MAPPINGS = (*LABEL_FIELDS, "annotations", "data", "metadata", "parameters", "hard", "requests", "limits")
 """The API server stores any key in these. Elsewhere, it keeps only the fields that it knows."""
+_GENERAL_FIELDS = ("name", "namespace", "kind", "value")
 _MAX_SLIPPED_LETTERS = 2
 
 
@@ -199,8 +200,8 @@ def _state_of_field(case: Case, candidate: CandidateEdit, *, is_shown: bool) -> 
     if candidate.is_own and case.shows_edits and is_misspelling(stated, change.new):
         return f"Check the spelling of {code(stated)}."  # The right one is still to be found.
     if change.old is not MISSING and stated is not MISSING:
-        # Without its place, this would read as the object's own name, namespace or kind.
-        is_ambiguous = change.path[-1] in ("name", "namespace", "kind") and change.path[0] not in ("metadata", "kind")
+        # Without its place, such a field would read as the object's own.
+        is_ambiguous = change.path[-1] in _GENERAL_FIELDS and change.path[0] not in ("metadata", "kind")
         where = f" {place(change.path)}" if is_ambiguous else ""
         return "" if is_shown else f"{holder} has {setting(change.path, _readable(case, change, stated))}{where}."
     named = "" if case.answer.task.project else missing_field(case, candidate)

@@ -102,9 +102,10 @@ def _explain(before: Sequence[Grade], after: Sequence[Grade], mark: FinalGrade) 
         reasons.append(mark.attention or after[-1].reason)
         reasons += [grade.reason for grade in after if grade.status == "other repair"]
     else:
-        reasons += mark.notes
+        is_by_hand = after[-1].status == "written" and mark.earned is not None
+        reasons += ["points given by the instructor" if is_by_hand else "", *mark.notes]
     text = "; ".join(dict.fromkeys(filter(None, reasons)))
-    return text or "the raw score is the same; the deadline has passed, or a time, a setting or an override has changed"
+    return text or "the raw score is the same, so the cause is a deadline, a submission time, a setting or an override"
 
 
 def _attempt_changes(before: Sequence[Grade], after: Sequence[Grade]) -> Iterator[str]:

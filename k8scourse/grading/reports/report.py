@@ -36,17 +36,30 @@ def report(
     is_adjusted = marks.state in ("pending", "final") and (marks.earned, marks.points) != (record.earned, record.points)
     if is_adjusted and not record.pending:
         note = f"; the latest answers, shown below, score {record.earned} of {record.points} points"
+    answered = [grade for grade in record.grades if grade.status != "missing"]
+    by_hand = _graded_by_hand(answered, marks, decisions)
+    results = [
+        lost_points(record, exercises, marks, decisions),
+        _overview(record.grades, marks, exercises, by_hand),
+        _rejected_files_section(record.rejected_files),
+        [_section(grade, exercises, record.answers, by_hand) for grade in answered],
+    ]
     return document(
         f"{named}: {total}",
         style(),
         element("h1", named),
         element("p", person.id, class_="facts") if person.name else None,
         element("p", element("strong", total), note),
-        lost_points(record, exercises, marks, decisions),
-        _overview(record.grades, marks, exercises),
-        _rejected_files_section(record.rejected_files),
-        [_section(grade, exercises, record.answers) for grade in record.grades if grade.status != "missing"],
+        results if answered or marks.state != "excused" else None,
     )
+
+
+def _graded_by_hand(grades: Sequence[Grade], marks: FinalGrades, decisions: Decisions) -> set[str]:
+    """Return the exercises whose latest answer has no automatic score, but the instructor's points."""
+    final = {mark.exercise for mark in marks.marks if mark.earned is not None}
+    decided = {(name, entry.fingerprint) for name, entry in decisions.items() if entry.earned is not None}
+    unscored = [grade for grade in grades if grade.earned is None]
+    return final & {grade.exercise for grade in unscored if (grade.exercise, grade.fingerprint) in decided}
 
 
 @cache
@@ -126,7 +139,9 @@ def _waiting_row(waiting: _Goals, awaited: _Goals) -> Html:
 # Overview
 
 
-def _overview(grades: Sequence[Grade], marks: FinalGrades, exercises: Mapping[str, GradedItem]) -> Html:
+def _overview(
+    grades: Sequence[Grade], marks: FinalGrades, exercises: Mapping[str, GradedItem], by_hand: set[str]
+) -> Html:
     finals = {mark.exercise: mark for mark in marks.marks}
     rows = []
     for grade in grades:
@@ -134,7 +149,7 @@ def _overview(grades: Sequence[Grade], marks: FinalGrades, exercises: Mapping[st
         notes = "; ".join(filter(None, [*mark.notes, _reason(grade) if mark.earned in (None, grade.earned) else ""]))
         cells = (
             element("th", _link(grade, exercises), scope="row"),
-            element("td", _status(grade), class_="short"),
+            element("td", _status(grade, by_hand), class_="short"),
             element("td", score_text(mark), class_="number"),
             element("td", prose(notes), _comment(mark.comment) if mark.comment else None),
         )
@@ -165,7 +180,9 @@ def _title_of(name: str, exercises: Mapping[str, GradedItem]) -> str:
     return exercise.title if exercise else name
 
 
-def _status(grade: Grade) -> Html:
+def _status(grade: Grade, by_hand: set[str]) -> Html:
+    if grade.exercise in by_hand:
+        return element("span", "graded by your instructor")
     if grade.earned is None:
         return element("span", "○ pending", class_="pending")
     if grade.status == "missing":
@@ -197,7 +214,9 @@ def _rejected_files_section(rejected_files: Sequence[RejectedFile]) -> Html | No
 # Exercise details
 
 
-def _section(grade: Grade, exercises: Mapping[str, GradedItem], answers: Mapping[str, Mapping[str, str]]) -> Html:
+def _section(
+    grade: Grade, exercises: Mapping[str, GradedItem], answers: Mapping[str, Mapping[str, str]], by_hand: set[str]
+) -> Html:
     anchor = _anchor(grade)
     item, answer = exercises.get(grade.exercise), answers.get(grade.exercise)
     details = element(
@@ -213,8 +232,8 @@ def _section(grade: Grade, exercises: Mapping[str, GradedItem], answers: Mapping
     return element(
         "section",
         element("h2", _title_of(grade.exercise, exercises), id=anchor),
-        None if grade.earned is None else element("p", _status(grade), f", {_points(grade)} points"),
-        element("p", prose(grade.reason)) if grade.result is None and grade.reason else None,
+        None if grade.earned is None else element("p", _status(grade, by_hand), f", {_points(grade)} points"),
+        element("p", prose(as_sentence(grade.reason))) if grade.result is None and grade.reason else None,
         element("p", prose(grade.remark)) if grade.remark else None,
         details,
         aria_labelledby=anchor,

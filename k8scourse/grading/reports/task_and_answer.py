@@ -1,5 +1,6 @@
 """Renders what a learner was asked and what they answered, for their report and for the review page."""
 
+import re
 from collections.abc import Mapping
 from functools import lru_cache
 
@@ -16,7 +17,8 @@ from k8scourse.tasks.model import Task
 MAX_SHOWN_LENGTH = 100_000
 """The number of characters of an answer that a page shows."""
 
-_LOG_TITLE = "# The commands and saved files, in order. `wait` is the time that passed in between."
+_LOG_TITLE = "# The commands, the saved files and the pauses, in order."
+_HERE_DOCUMENT = re.compile(r"""^(\$ .*<<-? *['"]?(\w+).*)((?:\n\$ .*)*?\n\$ \2)$""", re.MULTILINE)
 _MARKDOWN = MarkdownIt("commonmark", {"html": False}).enable("table").disable("image")
 
 
@@ -55,8 +57,11 @@ def answer_text(item: GradedItem, answers: Mapping[str, str]) -> list[Html]:
 
 
 def _introduced(text: str) -> str:
-    """Replace the first line of a log, which is meant for a notebook's cell. The other lines keep their numbers."""
-    return _LOG_TITLE + text.removeprefix(HEADER) if text.startswith(HEADER) else text
+    """Give a log a title for readers, and a here-document the prompt of bash. The lines keep their numbers."""
+    if not text.startswith(HEADER):
+        return text
+    log = _HERE_DOCUMENT.sub(lambda found: found[1] + found[3].replace("\n$ ", "\n> "), text.removeprefix(HEADER))
+    return _LOG_TITLE + log
 
 
 def listing(text: str, style: str = "code") -> Html:

@@ -151,7 +151,7 @@ def _status(review: AssignmentReview, answer: Answer) -> Iterator[Html]:
     facts += final.notes
     if final.earned is None and (check := review.own_check(answer.place)) and set(check.goals) != {None}:
         hidden = ", without the hidden goals" if None in check.goals else ""
-        facts.append(f"the hand-in claims that Check showed {pluralize(check.earned, 'point')}{hidden}")
+        facts.append(f"the hand-in says that Check showed {pluralize(check.earned, 'point')}{hidden}")
     due = review.settings.rules.deadline(answer.person, answer.record.standing.extension).due
     if grade.at:
         submitted = datetime.fromisoformat(grade.at)

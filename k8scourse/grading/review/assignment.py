@@ -353,7 +353,7 @@ class AssignmentReview:
     def why_outdated(self) -> str:
         """Return a sentence that says why the grade files are out of date, or "". Raises K8sCourseError or OSError."""
         if self.unwritten:
-            return f"The grade files lack {pluralize(len(self.unwritten), 'change')}."
+            return f"The grade files lack the changes to {pluralize(len(self.unwritten), 'grade')}."
         settings = self.settings
         inputs = current_inputs(settings.overrides.parent, settings.assignment, settings.roster)
         return why_outdated(settings.out, inputs, self._last_deadline())

@@ -3,6 +3,7 @@
 import sqlite3
 import sys
 from contextlib import closing
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -12,6 +13,7 @@ from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.gradebook.history import GradebookChange
 from k8scourse.grading.reports.changes import write_changes
 from k8scourse.grading.reports.exports import JSONL_FILE, write_jsonl
+from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades
 from k8scourse.grading.scores.grades import LearnerGrades
 from tests.support.folders import user_file
 from tests.support.grading.classes import PLACE_ID, with_final_grades
@@ -114,6 +116,15 @@ def test_a_change_is_explained_by_the_difference_between_the_runs(tmp_path, befo
         tmp_path, [GradebookChange("grade", "ada", TASK.id, "old", "new")], marked, {"ada": Learner("ada", "Ada")}
     )
     assert csv_rows(tmp_path / "changed-grades.csv") == [["ada", "Ada", TASK.id, "old", "new", why]]
+
+
+def test_a_written_answer_changes_by_the_instructors_points(tmp_path) -> None:
+    record = LearnerGrades("ada", (replace(UNREAD, status="written"),))
+    write_jsonl(tmp_path / JSONL_FILE, [record])
+    marked = [(record, FinalGrades("ada", (FinalGrade(TASK.id, 2.5, 10),)))]
+    change = GradebookChange("grade", "ada", TASK.id, "pending", "2.5 of 10")
+    write_changes(tmp_path, [change], marked, {"ada": Learner("ada", "Ada")})
+    assert csv_rows(tmp_path / "changed-grades.csv")[0][-1] == "points given by the instructor"
 
 
 def test_a_first_grade_is_not_a_change(tmp_path) -> None:

@@ -1,16 +1,21 @@
 """The learner's grade report."""
 
+from dataclasses import replace
+
 import pytest
 
 from k8scourse.checking.checker import check_answer
 from k8scourse.content.loader import find_task
+from k8scourse.grading.classroom.policy import GradingPolicy
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.execution.request_handlers import handle_request
 from k8scourse.grading.execution.worker_requests import make_check_request
 from k8scourse.grading.html import prose
+from k8scourse.grading.reports.plain_text import plain_text
 from k8scourse.grading.reports.report import report
-from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades
-from k8scourse.grading.scores.grades import Grade, LearnerGrades, first_reason
+from k8scourse.grading.reports.task_and_answer import answer_text
+from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades, GradeOverride, compute_final_grades
+from k8scourse.grading.scores.grades import Grade, LearnerGrades, Standing, first_reason
 from k8scourse.session.actions import HEADER, Action, format_log
 from k8scourse.tasks.answer_cells import as_answers
 from k8scourse.tasks.model import DEFAULT_MAX_STEPS
@@ -35,6 +40,32 @@ def page(*grades: Grade) -> str:
 
 def test_a_pending_grade_has_no_total() -> None:
     assert "<title>ada: Pending</title>" in page(UNJUDGED)
+
+
+@pytest.mark.parametrize("status", ["written", "unread"])
+def test_an_answer_with_the_instructors_points_is_not_called_pending(status) -> None:
+    grade = replace(UNREAD, status=status)
+    decisions = {TASK.id: GradeOverride(8, fingerprint=grade.fingerprint)}
+    final = compute_final_grades(Learner("ada"), {TASK.id: [grade]}, decisions, GradingPolicy())
+    html = report(LearnerGrades("ada", (grade,)), Learner("ada"), {}, final, decisions)
+    assert table_rows(html[html.index("<body") : html.index("</html>")])[1][1:3] == [
+        "graded by your instructor",
+        "8 of 10",
+    ]
+    assert "○ pending" in page(grade) and "○ pending" not in html
+
+
+def test_an_excused_learner_is_not_told_that_work_is_missing() -> None:
+    excused = Standing(is_excused=True)
+    final = compute_final_grades(Learner("ada"), {TASK.id: [MISSING]}, {}, GradingPolicy(), standing=excused)
+    body = report(LearnerGrades("ada", (MISSING,)), Learner("ada"), {}, final, {}).partition("<body")[2]
+    assert "Excused" in body and "missing" not in body
+
+
+def test_the_lines_of_a_here_document_do_not_look_like_commands() -> None:
+    lines = ["kubectl apply -f - <<'END'", "kind: Pod", "END", "kubectl get pods"]
+    (html,) = answer_text(TASK, {"": format_log(Action("line", line) for line in lines)})
+    assert plain_text(html).splitlines()[-3:] == ["> kind: Pod", "> END", "$ kubectl get pods"]
 
 
 def test_a_learner_does_not_read_what_the_instructor_should_do() -> None:

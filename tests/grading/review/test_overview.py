@@ -25,7 +25,7 @@ def test_the_table_marks_late_pending_manual_and_missing_grades(course, review) 
     ]
     assert values(table, "class", "tbody/tr/td[2]") == ["partial", "waiting", "full", "absent"]
     assert "Grade 3 pending answers" in page
-    assert "The grade files lack 1 change." in page
+    assert "The grade files lack the changes to 1 grade." in page
 
 
 def test_before_the_deadline_partial_work_differs_from_no_work(review) -> None:
