@@ -26,11 +26,14 @@ from k8scourse.course.transfer.hand_in import hand_in
 from k8scourse.course.transfer.open_assignment import open_assignment
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.roster import variant_for
+from k8scourse.grading.gradebook.repairs_file import REPAIRS_FILE, write_repairs
+from k8scourse.grading.scores.repairs import RepairDecision
 from k8scourse.tasks.answer_cells import as_answers
 from k8scourse.tasks.assignment_file import Item
 from k8scourse.tasks.handout import parse_handout
 from k8scourse.tasks.model import Task
 from k8scourse.tasks.variants import Variant, substitute_variables
+from tests.support.python_goals import SOLUTION, TASK, python_task
 
 RECORDED_LEARNERS = {"ada": "right", "ben": "unusual", "cyd": "wrong"}
 LATER_LEARNERS = {"dan": "right", "eve": "unusual", "fay": "wrong"}
@@ -45,7 +48,7 @@ late: {per_day: 10}
 assignments:
   lab:
     tasks: [taints/finish-a-drain]
-    exercises: [apps/publish-web]
+    exercises: [apps/publish-web, apps/scale]
     due: 2020-03-01 23:59
   lessons:
     chapters: [annotations]
@@ -73,6 +76,10 @@ spec:
 """
 _EXPOSE = "kubectl expose deployment web --port=8080 --target-port=80"
 _DRAFT_SOLUTION = f"kubectl scale deployment web --replicas=3\n{_EXPOSE}\n"
+_CHECKS = """
+def check(cluster):
+    assert len(cluster.list("pods")) == 3, "There must be three Pods."
+"""
 
 _COMMANDS = {
     # Release 0.4.0 accepted these shortcuts.
@@ -101,6 +108,9 @@ _COMMANDS = {
         "kubectl exec upload -- sh -c 'i=0; while [ $((i += 1)) -lt 210 ]; do curl -s http://albums/readyz; done'",
         "kubectl delete pod upload",
     ],
+    # The task neither allows nor forbids the second command, so the instructor decides.
+    ("unusual", TASK): [SOLUTION, "kubectl cordon n2"],
+    ("wrong", TASK): ["kubectl scale deployment web --replicas=2"],
     ("wrong", "taints/finish-a-drain"): ["kubectl delete pods -l app=web"],
     ("wrong", "apps/publish-web"): ["kubectl scale deployment web --replicas=2", _EXPOSE],
     ("wrong", "annotations/misplaced-metadata"): ["kubectl label pods -l app=web tier=$(tier)"],
@@ -157,6 +167,8 @@ def _work_on(attempt: Attempt, task: Task, variant: Variant, kind: str) -> None:
         # In release 0.4.0, the shop needed less memory than this.
         attempt.run("kubectl set resources --local -f shop/web.yaml --limits=memory=16Mi -o yaml > small.yaml")
         attempt.run("mv small.yaml shop/web.yaml")
+    elif task.id == TASK and kind == "right":
+        assert attempt.undo() and attempt.redo()
     elif kind == "right":
         # People type the generated names that they see, so a later release must generate the same ones.
         attempt.run(" ".join(["kubectl get", *str(attempt.run("kubectl get pods -o name")).split(), "> pods.txt"]))
@@ -165,6 +177,13 @@ def _work_on(attempt: Attempt, task: Task, variant: Variant, kind: str) -> None:
 def run(*words: str) -> None:
     """Run a command of k8scourse, which must succeed."""
     assert main(list(words)) == 0, words
+
+
+def _refuse_unforeseen_changes(name: str) -> None:
+    rows = map(json.loads, Path("grades", name, "grades.jsonl").read_text().splitlines())
+    results = [grade["result"] for row in rows for grade in row["grades"] if grade["status"] == "other repair"]
+    (case,) = {note["case"] for result in results for note in result["notes"]}
+    write_repairs(Path(REPAIRS_FILE), {(TASK, case): RepairDecision(is_accepted=False)})
 
 
 def _teach() -> None:
@@ -176,13 +195,16 @@ def _teach() -> None:
     run("task", "draft", "exercises/apps/publish-web", "--start", "start.yaml", "--solution", "solution.sh")
     draft = Path("exercises/apps/publish-web/exercise.yaml")
     draft.write_text(draft.read_text().replace("TODO", "Publish `web`"))
+    python_task(Path(), _CHECKS)
     for name in ASSIGNMENTS:
         run("course", "assign", name)
         for learner, kind in RECORDED_LEARNERS.items():
             do_assignment(name, learner, kind, Path("..", learner).resolve())
         run("course", "grade", name, "--jobs", "1", "--author", "Tess")
     run("gradebook", "points", "cyd", "deployments/scale-out", "1", "--reason", "copied", "--author", "Tess")
-    run("course", "grade", "homework", "--jobs", "1", "--author", "Tess")
+    _refuse_unforeseen_changes("lab")
+    for name in ("homework", "lab"):
+        run("course", "grade", name, "--jobs", "1", "--author", "Tess")
     # These are large, and no command reads them.
     for pattern in ("schemas", "handouts/*/preview", "grades/*/reports"):
         for folder in list(Path().glob(pattern)):
