@@ -27,7 +27,7 @@ if TYPE_CHECKING:
     from k8scourse.kube.machinery.unknown import Unknown, UnknownResultError
     from k8scourse.simulation.engine import StepLimitError
 
-__version__ = "0.9.0"
+__version__ = "0.10.0"
 
 __all__ = [
     "ApiError",
