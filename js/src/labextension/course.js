@@ -480,7 +480,12 @@ export class Course {
     const isOpen = (step) => (step.tasks.length ? this.#lastWork.taskAhead(step) : isUnread(step));
     const ahead = steps.includes(latest) ? steps : this.steps;
     const next = ahead.slice(ahead.indexOf(latest)).find((step) => steps.includes(step) && isOpen(step));
-    return next ?? steps.find((step) => step.tasks.length > 0 && !this.isDone(step));
+    /** @param {Step} step */
+    const isUnfinished = (step) => step.tasks.length > 0 && !this.isDone(step);
+    // A visit to a topic beyond the chosen route ends with that topic.
+    const isVisit = this.preferences.chosen && this.routeFrom(latest) !== this.route;
+    const home = isVisit && this.chapterOf(next) !== this.chapterOf(latest) && this.stepsOn().find(isUnfinished);
+    return home || (next ?? steps.find(isUnfinished));
   }
 
   /** The pages on which a learner can work. */

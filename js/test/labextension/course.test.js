@@ -237,6 +237,15 @@ describe("the course", () => {
     assert.equal(course.nextStep(undefined).title, "02-expose");
   });
 
+  test("Continue returns to the chosen route at the end of a topic beyond it", async () => {
+    const worked = new Date(Date.now() + 60_000).toISOString();
+    const progress = { ...solved("start/play"), "net/expose": { worked, solved: true } };
+    const { course } = await loadCourse({ files: WITH_EVENING, progress });
+    assert.equal(course.nextStep(undefined).title, "01-run");
+    course.route = course.routes[0];
+    assert.equal(course.nextStep(undefined).title, "03-labels");
+  });
+
   test("the working folder has all that Continue needs, so a restored one leads to the same lesson", async () => {
     const progress = { "pods/delete": later };
     const { course, contents } = await loadCourse({ progress });
