@@ -33,7 +33,7 @@ goals:
     text: The Deployment `web` is gone, so nothing asks for new Pods.
   - when: [{absent: {kind: Service, name: web}}]
     text: The Service `web` is gone, so the shop has no address.
-  hints: [Nothing is needed but the two Pods' deletion. Select **Undo** to take back any other command.]
+  hints: [You only need to delete the two Pods. Select **Undo** to take back any other command.]
 takeaway: >-
   The red bars are the requests that failed. Then the shop came back, although you did nothing: Kubernetes knows that two Pods should run, and
   creates new ones whenever it counts fewer.

@@ -68,6 +68,9 @@ goals:
   goal: One replica runs on each of `n1`, `n2` and `n3`, and visitors see the gallery.
   field: spec.template.spec.tolerations
   feedback: The events of a `Pending` Pod give the reason for each node.
+  causes:
+  - when: [{count: {kind: Pod, selector: app=web, where: {spec.nodeName: n4}, equals: 1}}]
+    text: A Pod runs on `n4`, because it tolerates both taints of that node.
   expect:
   - count: {kind: Pod, selector: app=web, where: {spec.nodeName: n3, status.phase: Running}, equals: 1}
   - count: {kind: Pod, selector: app=web, where: {spec.nodeName: n1, status.phase: Running}, equals: 1}
