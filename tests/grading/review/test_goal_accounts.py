@@ -114,5 +114,6 @@ def test_everyone_who_failed_a_goal_is_in_exactly_one_place(course, monkeypatch,
         verdicts = Counter(grade["result"]["goals"][position]["verdict"] for grade in grades)
         assert (met, grouped + not_begun, waiting) == tuple(map(verdicts.__getitem__, ("passed", "failed", "pending")))
         assert sum(groups.values()) == grouped
-        for anchor, count in groups.items():
-            assert f"Not corrected: {count}" in page.partition(f'id="{anchor}"')[2].partition("</li>")[0]
+    # A rejected file is one row, whichever goal it fails.
+    for anchor, count in sum((Counter(groups) for _, groups in rows), Counter()).items():
+        assert f"Not corrected: {count}<" in page.partition(f'id="{anchor}"')[2].partition("</li>")[0]
