@@ -32,7 +32,6 @@ Another design serves the purpose, which only the task's text gives:
   event-driven-scaling/limit-scaling-up: [right 1]
   garbage-collection/blocked-by-reports: [right 1]
   storage/choose-from-the-catalog: [right 1]
-  storage/protect-the-disk: [right 1]
   storage/stuck-update: [right 1]
   taints/drain-while-open: [right 2]
   taints/node-for-redis: [right 1]

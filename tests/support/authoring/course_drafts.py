@@ -26,8 +26,8 @@ class Graded(NamedTuple):
 
     @property
     def agrees(self) -> bool:
-        """Whether the draft accepts a right answer, or takes points from a wrong one."""
-        return self.result.complete == self.name.startswith("right")
+        """Whether the draft takes no points from a right answer, or gives a wrong one no final full points."""
+        return self.result.complete if self.name.startswith("right") else not self.result.is_accepted
 
 
 def can_be_drafted(task: Task) -> bool:
