@@ -42,7 +42,7 @@ files:
           containers:
             - name: redis
               image: redis:8.0
-              args: [redis-server, --appendonly, 'yes', --requirepass, $$(REDIS_PASSWORD)]
+              args: [redis-server, --appendonly, 'yes', --requirepass, $(REDIS_PASSWORD)]
               env:
                 - name: REDIS_PASSWORD
                   valueFrom:
@@ -138,3 +138,64 @@ wrong_answers:
   misconception: Deleting a claim frees its volume for the next claim.
   outcome: The volume has the reclaim policy `Delete`, so it is deleted with its claim. Redis starts on an empty disk, and the orders are lost.
   lasting_harm: It deletes the only copy of the orders.
+earlier_versions:
+  "5e804de42716": # up to release 0.9.0
+    files:
+      statefulset.yaml: |
+        apiVersion: v1
+        kind: Service
+        metadata:
+          name: redis-pods
+        spec:
+          clusterIP: None  # makes the Service headless
+          selector:
+            app: redis
+          ports:
+            - port: 6379
+        ---
+        apiVersion: apps/v1
+        kind: StatefulSet
+        metadata:
+          name: redis
+        spec:
+          serviceName: redis-pods
+          replicas: 1
+          selector:
+            matchLabels:
+              app: redis
+          template:
+            metadata:
+              labels:
+                app: redis
+            spec:
+              containers:
+                - name: redis
+                  image: redis:8.0
+                  args: [redis-server, --appendonly, 'yes', --requirepass, $$(REDIS_PASSWORD)]
+                  env:
+                    - name: REDIS_PASSWORD
+                      valueFrom:
+                        secretKeyRef:
+                          name: passwords
+                          key: redis
+                  resources:
+                    requests:
+                      cpu: 100m
+                      memory: 64Mi
+                    limits:
+                      memory: 128Mi
+                  readinessProbe:
+                    tcpSocket:
+                      port: 6379
+                  volumeMounts:
+                    - name: data  # the name of the claim template
+                      mountPath: /data
+          volumeClaimTemplates:
+            - metadata:
+                name: data
+              spec:
+                accessModes:
+                  - ReadWriteOnce
+                resources:
+                  requests:
+                    storage: 1Gi
