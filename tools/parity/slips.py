@@ -27,11 +27,9 @@ from pathlib import Path
 from typing import Any, NamedTuple
 
 from k8scourse import Cluster
-from k8scourse.content.notebook_files import course_notebooks
 from k8scourse.host.workspace.disk import DiskWorkspace
 from k8scourse.kube.shell.machine import ProgramResult
-from tools import ROOT
-from tools.parity.transfer import code_cells, copy_folder, run_python
+from tools.parity.transfer import code_cells, copy_folder, lessons_with_commands, run_python
 
 AGREE = "agree"
 HANGS = "FAILED: hangs or crashes"
@@ -249,8 +247,7 @@ def compare(commands: Sequence[Command]) -> Counter[str]:
 def main() -> int:
     """Compare the commands of one draw, and return 1 if one has failed."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    lessons = [path for path in course_notebooks(ROOT / "notebooks") if path.parent.name[0].isdigit()]
-    parser.add_argument("notebooks", nargs="*", type=Path, default=lessons)
+    parser.add_argument("notebooks", nargs="*", type=Path, default=lessons_with_commands())
     parser.add_argument("--seed", type=int, default=1)
     parser.add_argument("--count", type=int, default=2000)
     options = parser.parse_args()

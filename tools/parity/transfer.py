@@ -91,6 +91,12 @@ def code_cells(notebook: Path) -> Iterator[tuple[list[str], str]]:
             yield (first.split(), body) if first.startswith("%%") else ([], source)
 
 
+def lessons_with_commands() -> list[Path]:
+    """Return the chapters' notebooks that have a shell or a manifest cell. The others use only Python and widgets."""
+    numbered = [path for path in course_notebooks(ROOT / "notebooks") if path.parent.name[0].isdigit()]
+    return [path for path in numbered if any(magic for magic, _ in code_cells(path))]
+
+
 def normalize(output: str) -> list[str]:
     """Remove what legitimately differs: kubectl computes ages by the wall clock, and they affect column widths."""
     lines = _AGE.sub("TIME", _SOURCE_LOCATION.sub("", output)).splitlines()
@@ -189,8 +195,7 @@ def submit_manifests(notebook: Path, kubeconfig: Path) -> Iterator[str]:
 def main() -> int:
     """Check the notebooks and return 1 if there is an unexpected difference."""
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    numbered = [path for path in course_notebooks(ROOT / "notebooks") if path.parent.name[0].isdigit()]
-    parser.add_argument("notebooks", nargs="*", type=Path, default=numbered)
+    parser.add_argument("notebooks", nargs="*", type=Path, default=lessons_with_commands())
     parser.add_argument("--kubeconfig", type=Path)
     options = parser.parse_args()
     if missing := [name for name in ("bash", "kubectl", "jq", "timeout") if not shutil.which(name)]:
