@@ -240,7 +240,7 @@ def test_a_cell_solves_an_exercise_whose_checks_are_trusted(
     checks.write_text(checks.read_text().replace("cannot be read", f"cannot be read ({uuid4()})"))
     course.hand_out()
     if server == "site":
-        page.goto(f"{request.getfixturevalue(server).first_visit('class')}lab/index.html?path=notebooks/00-start.ipynb")
+        page.goto(f"{request.getfixturevalue(server).first_visit('trust')}lab/index.html?path=notebooks/00-start.ipynb")
         expect(page.get_by_role("heading", name=START)).to_be_visible()
     else:
         Learner(page, request.getfixturevalue(server), START)
