@@ -147,6 +147,8 @@ def solve_the_task_in_the_terminal(learner: Learner) -> None:
     learner.page.reload()
     learner.expect_solved()
     learner.expect_terminal("patched")
+    # JupyterLab 4.2 opens the address once more when its file browser is ready, which can take several seconds.
+    expect(learner.page.locator("#filebrowser.jp-mod-restoring")).to_have_count(0)
     learner.next.click()
     expect(learner.notebook.get_by_role("heading", name="Summary")).to_be_in_viewport()
     learner.expect_terminal("kubectl get namespaces")
