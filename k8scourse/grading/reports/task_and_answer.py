@@ -18,7 +18,7 @@ MAX_SHOWN_LENGTH = 100_000
 """The number of characters of an answer that a page shows."""
 
 _LOG_TITLE = "# The commands, the saved files and the pauses, in order."
-_HERE_DOCUMENT = re.compile(r"""^(\$ .*<<-? *['"]?(\w+).*)((?:\n\$ .*)*?\n\$ \2)$""", re.MULTILINE)
+_HERE_DOCUMENT = re.compile(r"""(?<!<)<<-? ?['"]?(\w+)""")
 _MARKDOWN = MarkdownIt("commonmark", {"html": False}).enable("table").disable("image")
 
 
@@ -60,8 +60,16 @@ def _introduced(text: str) -> str:
     """Give a log a title for readers, and a here-document the prompt of bash. The lines keep their numbers."""
     if not text.startswith(HEADER):
         return text
-    log = _HERE_DOCUMENT.sub(lambda found: found[1] + found[3].replace("\n$ ", "\n> "), text.removeprefix(HEADER))
-    return _LOG_TITLE + log
+    lines = [_LOG_TITLE]
+    last_line = ""
+    for line in text.split("\n")[1:]:
+        is_typed = line.startswith("$ ")
+        lines.append(f">{line[1:]}" if is_typed and last_line else line)
+        if line == last_line:
+            last_line = ""
+        elif is_typed and not last_line and (found := _HERE_DOCUMENT.search(line)):
+            last_line = f"$ {found[1]}"
+    return "\n".join(lines)
 
 
 def listing(text: str, style: str = "code") -> Html:
