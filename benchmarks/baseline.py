@@ -10,8 +10,8 @@ from contextlib import contextmanager
 from pathlib import Path
 
 ROOT = Path(__file__).resolve().parent.parent
-PREVIOUS_RELEASE = "9fb9f3af"
-"""The commit of version 0.9.0."""
+PREVIOUS_RELEASE = "26431e54"
+"""The commit of version 0.10.0."""
 BASELINE = os.environ.get("BASELINE", PREVIOUS_RELEASE)
 
 

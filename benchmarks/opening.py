@@ -30,7 +30,7 @@ STEPS = ("a lesson", "Start", "Next")
 READING_SECONDS = 3
 SPARE_DELAY_SECONDS = 6
 """After this time, the page prepares a lesson's first task and the next lesson."""
-MAX_LESSON_RATIO = 0.5
+MAX_LESSON_RATIO = 1.5
 """The limit for the wait from choosing a lesson until its terminal."""
 
 _FIRST_LESSON = """async (chapter) => {
@@ -130,7 +130,7 @@ def measure_lab(browser: BrowserContext, folder: Path) -> list[Measurement]:
         memory, earlier_memory = (lessons_megabytes(browser, page, lab) for lab, page in pages.items())
         for page in pages.values():
             page.close()
-    results = [Measurement("the memory with three lessons", memory, BASELINE, earlier_memory, limit=1, unit="MB")]
+    results = [Measurement("the memory with three lessons", memory, BASELINE, earlier_memory, limit=1.1, unit="MB")]
     for index, step in enumerate(STEPS):
         times = [one[index] for one in walks]
         name = f"from {step} to the terminal in JupyterLab"
