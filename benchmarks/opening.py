@@ -30,7 +30,7 @@ STEPS = ("a lesson", "Start", "Next")
 READING_SECONDS = 3
 SPARE_DELAY_SECONDS = 6
 """After this time, the page prepares a lesson's first task and the next lesson."""
-MAX_LESSON_RATIO = 1.5
+MAX_LESSON_RATIO = 1.1
 """The limit for the wait from choosing a lesson until its terminal."""
 
 _FIRST_LESSON = """async (chapter) => {
