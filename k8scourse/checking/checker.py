@@ -2,8 +2,8 @@
 
     answer --replay--> session --goals, on forks--> points --rules--> penalty
 
-The result is a function of the task, the variant and the log. Nothing here reads a clock or a file, and limits are
-counted in simulation steps.
+The result is a function of the task, the variant, the log and the instructor's rulings. Nothing here reads a clock or a
+file, and limits are counted in simulation steps.
 """
 
 import warnings
@@ -41,8 +41,9 @@ from k8scourse.checking.result import (
 from k8scourse.checking.rules.exemptions import outcome_violations, without_excused
 from k8scourse.checking.rules.footprint import Violation
 from k8scourse.checking.rules.weighing import weighed
+from k8scourse.checking.rulings import Rulings
 from k8scourse.checking.task_session import Checkpoint, TaskSession
-from k8scourse.checking.unforeseen import violation_notes, with_cases
+from k8scourse.checking.unforeseen import violation_notes, with_commands
 from k8scourse.checking.work import Effort, Work, works_of
 from k8scourse.kube.addons.kubeadm.nodes import KubeadmNodes
 from k8scourse.kube.machinery.objects import Object
@@ -52,7 +53,7 @@ from k8scourse.simulation.engine import StepLimitError, gc_paused
 from k8scourse.tasks.answer_cells import as_answers
 from k8scourse.tasks.exams.private import PrivateExam
 from k8scourse.tasks.handout import TOLERATED, Handout
-from k8scourse.tasks.model import DEFAULT_MAX_STEPS, Task, TaskInstance
+from k8scourse.tasks.model import DEFAULT_MAX_STEPS, Goal, Task, TaskInstance
 from k8scourse.tasks.variants import Variant
 
 _Diagnoses = dict[object, dict[str, Diagnosis]]
@@ -99,6 +100,7 @@ def check_answer(
     compares: bool = False,
     explains: bool = False,
     reveals: bool = False,
+    rulings: Rulings | None = None,
     cache: ResultCache | None = None,
 ) -> TaskResult:
     """Grade an answer. One that is invalid or hostile gets a result that says so.
@@ -115,6 +117,7 @@ def check_answer(
         compares: Give each failed goal its evidence, and the key by which it is compared with other answers.
         explains: Do that, and add what one search for a fix finds, without the steps.
         reveals: Withhold nothing from that: neither what the learner was to find, nor the steps.
+        rulings: What the instructor has accepted or refused.
         cache: Shares evaluations between processes and runs.
 
     Returns:
@@ -133,6 +136,7 @@ def check_answer(
     submitted = Submitted.of(task, variant, parsed)
     effort = Effort(max_steps, tuple(phases), stops_at_failure, diagnoses)
     effort = effort._replace(compares=compares, explains=explains, reveals=reveals)
+    effort = effort._replace(rulings=tuple(sorted((rulings or {}).items())))
     inputs = submitted.variant_digest, submitted.entries, effort
     evaluation = cached_evaluation(cache, task, inputs, lambda: _replay_and_evaluate(submitted, effort))
     return located_result(task, variant, answers, parsed, evaluation)
@@ -198,6 +202,7 @@ def _evaluate(session: TaskSession, effort: Effort, earlier: EarlierChecks) -> S
     """Evaluate the checkpoints of a session, and return the best result, or the latest of equal ones."""
     # The learner may go on while this pauses, so everything is read from the session first.
     works = works_of(session)
+    commands = list(session.commands)
     known = earlier.works
     for outdated in known.keys() - works:
         del known[outdated]
@@ -207,12 +212,12 @@ def _evaluate(session: TaskSession, effort: Effort, earlier: EarlierChecks) -> S
         if work not in known:
             passed = earlier.passed_by(work.checkpoint.files) if session.task.project else None
             runner, evaluation = yield from _best_goals(session.task, work, effort, passed)
-            evaluation = with_cases(evaluation, work.checkpoint.footprint.edits, session.variant)
+            evaluation = with_commands(evaluation, runner, commands)
             violations = _violations(session.variant, runner, evaluation.if_accepted)
             if session.task.policy.is_from_pool:
                 # An incident does not say what to change, so no change is one that it has not asked for.
                 violations = [violation for violation in violations if not violation.is_harmless]
-            notes = violation_notes(violations, work.checkpoint.footprint.edits, session.variant)
+            notes = violation_notes(violations, runner, commands)
             known[work] = CheckedWork(runner, replace(evaluation, notes=(*evaluation.notes, *notes)))
         checked.append(known[work])
         if known[work].evaluation.is_solved_without(session.instance.follow_ups):
@@ -281,7 +286,7 @@ def _cases(answer: AnswerState, checked: CheckedWork) -> Iterator[Case]:
 
 def _all_cases(answer: AnswerState, checked: CheckedWork) -> Iterator[Case]:
     results = list(zip(checked.runner.instance.goals, checked.evaluation.goals, strict=True))
-    met = [goal for goal, result in results if result.verdict == "passed"]
+    met = [goal for goal, result in results if result.verdict == "passed" and not result.case]
     for goal, result in results:
         if result.verdict == "failed" and not goal.question:
             yield Case(answer, checked.runner, goal, result, met)
@@ -318,6 +323,7 @@ def _test_objects(checkpoint: Checkpoint) -> Iterator[list[Object]]:
 def _check_goals(runner: GoalRunner) -> Steps[Evaluation]:
     results: list[GoalResult] = []
     done: set[str] = set()
+    done_if_accepted: set[str] = set()
     try:
         if not runner.task.has_only_questions:
             # This also reports a Dockerfile that does not build if all goals are hidden.
@@ -328,8 +334,10 @@ def _check_goals(runner: GoalRunner) -> Steps[Evaluation]:
             is_skipped = runner.effort.stops_at_failure and any(result.verdict != "passed" for result in results)
             if goal.is_withheld:
                 results.append(GoalResult(goal.id, "hidden", goal.points, ""))
-            elif is_skipped or not done.issuperset(goal.after):
+            elif is_skipped or not (done | done_if_accepted).issuperset(goal.after):
                 results.append(GoalResult(goal.id, "pending", goal.points, goal.feedback))
+            elif not done.issuperset(goal.after):
+                results.append(_awaiting_ruling(runner, goal))
             else:
                 results.append(runner.check(goal))
                 yield results[-1]
@@ -337,6 +345,8 @@ def _check_goals(runner: GoalRunner) -> Steps[Evaluation]:
             is_asked = goal.is_hidden and goal in runner.instance.follow_ups and results[-1].verdict != "pending"
             if is_asked or results[-1].verdict == "passed":
                 done.add(goal.id)
+            elif results[-1].if_accepted.verdict == "passed":
+                done_if_accepted.add(goal.id)
     except UncheckableError as error:
         return _unchecked(runner.instance, error.problem)
     except NotSimulatedError as error:
@@ -347,6 +357,15 @@ def _check_goals(runner: GoalRunner) -> Steps[Evaluation]:
         return _unchecked(runner.instance, problem)
     notes = tuple(AnswerProblem("not simulated", text) for text in runner.forks.unsimulated)
     return Evaluation(tuple(results), notes, next(iter(runner.undecided.values()), None))
+
+
+def _awaiting_ruling(runner: GoalRunner, goal: Goal) -> GoalResult:
+    """Return a goal that comes after a doubted one. Its test only tells what the answer can earn at most."""
+    tester = replace(runner, failures={}, timing_dependent=set(), undecided={}, ends={})
+    tester.forks = runner.forks
+    result = tester.check(goal)
+    most = goal.points if tester.undecided else result.if_accepted.earned
+    return GoalResult(goal.id, "pending", goal.points, goal.feedback, points_if_accepted=most)
 
 
 def _unchecked(instance: TaskInstance, problem: AnswerProblem | None, verdict: GoalStatus = "pending") -> Evaluation:

@@ -1,22 +1,28 @@
 """Decides whether a learner's work meets single goals."""
 
-from collections.abc import Generator, Sequence
+from collections.abc import Generator, Sequence, Set
 from dataclasses import dataclass, field, replace
 from functools import cached_property
 
 from k8scourse.api import Cluster
 from k8scourse.checking.answer_cluster import AnswerBackend
+from k8scourse.checking.change_facts import edit_facts, facts_outside_api, lasting_edits
 from k8scourse.checking.counterexamples import Counterexample
 from k8scourse.checking.effects.facts import is_same_fact
 from k8scourse.checking.failure_reasons import failed_goal, wrong_choice
 from k8scourse.checking.goal_forks import GoalForks, UncheckableError
+from k8scourse.checking.keywords.doubts import tolerating_doubts
 from k8scourse.checking.keywords.effect_steps import differing_effect
+from k8scourse.checking.net_change import net_change
+from k8scourse.checking.objects import object_id
 from k8scourse.checking.passed_tests import PassedTests
 from k8scourse.checking.phases import first_load
 from k8scourse.checking.python_checks import UndecidedCheckError
 from k8scourse.checking.repairs import is_about_settings
 from k8scourse.checking.result import AnswerProblem, GoalResult
 from k8scourse.checking.rules.footprint import Violation
+from k8scourse.checking.rules.writes import ObjectWrites
+from k8scourse.checking.rulings import case_id, ruled_goal
 from k8scourse.checking.starting_state import (
     is_answer,
     option_failures,
@@ -32,6 +38,7 @@ from k8scourse.scenario.model import show_path
 from k8scourse.scenario.outcome import Failure
 from k8scourse.simulation.engine import StepLimitError, gc_paused
 from k8scourse.tasks.model import Goal, Task, TaskInstance
+from k8scourse.tasks.variants import Variant
 
 type Steps[T] = Generator[GoalResult | None, None, T]
 """A computation that pauses so that its caller can serve the terminal. After a goal, it yields that goal's result."""
@@ -97,7 +104,7 @@ class GoalRunner:
         if goal.question:
             return self._check_question(goal)
         try:
-            result = self._check_cluster(goal)
+            result = self._with_ruling(goal)
         except UndecidedCheckError as error:
             self.undecided[goal.id] = error.problem
             return GoalResult(goal.id, "pending", goal.points, goal.feedback)
@@ -113,6 +120,53 @@ class GoalRunner:
         self.undecided[goal.id] = problem
         self.assumed_points += result.earned
         return GoalResult(goal.id, "pending", goal.points, goal.feedback)
+
+    def _with_ruling(self, goal: Goal) -> GoalResult:
+        result = self._with_doubts(goal)
+        ruling = self.effort.ruling_on(result.case)
+        return result if ruling is None else ruled_goal(result, ruling)
+
+    def _with_doubts(self, goal: Goal) -> GoalResult:
+        """Test a goal. If it stops at a doubt, run the whole test as if the task allowed that."""
+        result = self._check_cluster(goal)
+        failure = None if result.verdict == "passed" else self.failures.get(goal.id)
+        if failure is None or not (self.task.policy.is_strict and _doubt_about(failure.found)):
+            return result
+        end = self.ends[goal.id]
+        with tolerating_doubts() as doubts:
+            allowed = self._check_cluster(goal)
+        if allowed.if_accepted.earned <= result.earned:
+            return allowed
+        edits = self.edits_for(goal)
+        case = self.case_of("goal", edits, goal.id)
+        if (ruling := self.effort.ruling_on(case)) is None or not ruling.is_accepted:
+            self.failures[goal.id], self.ends[goal.id] = failure, end
+        result = replace(result, doubts=(*doubts, *allowed.doubts), points_if_accepted=allowed.if_accepted.earned)
+        return replace(result, case=case, changes=net_change(edits))
+
+    def net_edits(self, subjects: Set[str] = frozenset()) -> list[ObjectWrites]:
+        """Return the writes that a ruling is about. A test Pod is no part of them, unless it is among *subjects*."""
+        tests = {object_id(obj) for obj in self.ignored if obj["kind"] == "Pod"} - subjects
+        edits = []
+        for edit in lasting_edits(self.work.checkpoint.footprint.edits):
+            obj = edit.original or (edit.written if self.task.is_checked_on_new_cluster else edit.remaining)
+            if obj is not None and object_id(obj) not in tests:
+                edits.append(edit)
+        return edits
+
+    def edits_for(self, goal: Goal) -> list[ObjectWrites]:
+        """Return the writes that a ruling on a goal is about."""
+        return self.net_edits()
+
+    def case_of(self, prefix: str, edits: Sequence[ObjectWrites], *facts: str) -> str:
+        """Return the case of the answers that have these *edits* and further *facts*."""
+        values = self._own_values
+        return case_id(prefix, {*facts, *edit_facts(edits, values), *facts_outside_api(self.work, values)})
+
+    @property
+    def _own_values(self) -> Variant:
+        """The names and numbers that differ between learners."""
+        return self.task.variant(self.instance.seed)
 
     def _gap_behind(self, goal: Goal, end: Cluster, failure: Failure | None) -> AnswerProblem | None:
         """Return why a *failure* may be the simulator's and not the learner's, or None."""
@@ -206,11 +260,7 @@ class GoalRunner:
         if failures[0].kind in ("not simulated", "defect"):
             raise UncheckableError(AnswerProblem(failures[0].kind, str(failures[0].found)))
         self.failures[goal.id] = failures[0]
-        result = failed_goal(self.instance, goal, failures[0], backend)
-        doubts = tuple(_doubt_about(failure.found) for failure in failures)
-        if all(doubts) and self.task.policy.is_strict:
-            return replace(result, doubts=doubts, points_if_accepted=goal.points)
-        return result
+        return failed_goal(self.instance, goal, failures[0], backend)
 
 
 def _doubt_about(found: object) -> str:

@@ -75,7 +75,7 @@ def located_result(
     """Return the result for an answer, given its text, its entries and their evaluation."""
     notes: list[AnswerProblem] = []
     for note in (*parsed.notes, *evaluation.notes):
-        similar = [other for other in notes if other.kind == note.kind]
+        similar = [other for other in notes if (other.kind, other.case) == (note.kind, note.case)]
         is_repeated = bool(note.rule) and note.text in (other.text for other in similar)
         if len(similar) < MAX_NOTES and not is_repeated:
             notes.append(_quoting(answers, _located_note(task, variant, parsed, note)))

@@ -26,7 +26,7 @@ UNFORESEEN_GROUND = "The task neither allows nor forbids this:"
 _NOT_EVALUATED = {"pending": "Not checked.", "unanswered": "No answer."}
 """The messages of goals that were not checked, for which the task's failure message may be untrue."""
 
-_UNREPORTED = ("sentence", "cause", "source", "field", "is_choice", "chosen")
+_UNREPORTED = ("sentence", "cause", "source", "field", "is_choice", "chosen", "commands", "is_accepted", "reason")
 _UNREPORTED_OF_DIAGNOSIS = ("fix", "source", "field", "hint", "grouping")
 
 ProblemKind = Literal[
@@ -73,6 +73,12 @@ class AnswerProblem:
     """What that change is, as a clause."""
     changes: str = ""
     """The learner's net change as a diff. The first note of a case has it."""
+    commands: tuple[str, ...] = ()
+    """The learner's commands that made the change."""
+    is_accepted: bool | None = None
+    """The instructor's ruling on the case, if there is one."""
+    reason: str = ""
+    """The instructor's reason for it."""
     traceback: str = ""
     """For the author: where a goal's Python function has stopped without a verdict. Learners do not see it."""
 
@@ -89,7 +95,13 @@ class AnswerProblem:
             *of_case,
             *(["traceback"] if self.traceback else []),
         )
-        return {name: getattr(self, name) for name in names}
+        return {name: getattr(self, name) for name in names} | _about_case(self)
+
+
+def _about_case(item: AnswerProblem | GoalResult) -> dict[str, Any]:
+    """Return the fields that a report has only for a case, or only once that has a ruling."""
+    ruling = {} if item.is_accepted is None else {"is_accepted": item.is_accepted, "reason": item.reason}
+    return {"commands": list(item.commands), **ruling} if item.case else {}
 
 
 @dataclass(frozen=True)
@@ -357,8 +369,15 @@ class GoalResult:
     doubts: tuple[str, ...] = ()
     """How an answer that works differs from what the goal states. The instructor decides whether it counts."""
     case: str = ""
-    """An ID that the answers with the same doubts share, so that one decision covers them."""
+    """An ID that the answers with the same net change share, so that one ruling covers them."""
     points_if_accepted: int = 0
+    """What it earns if its doubts are accepted, or those of the goal that it waits for."""
+    commands: tuple[str, ...] = ()
+    """The learner's commands that made the change, if there is a case."""
+    is_accepted: bool | None = None
+    """The instructor's ruling on the case, if there is one."""
+    reason: str = ""
+    """The instructor's reason for it."""
     is_choice: bool = False
     """Whether `expected` is the option that the learner chose."""
     chosen: str = ""
@@ -374,15 +393,26 @@ class GoalResult:
         """The goal's points if it passed, otherwise those for its repaired faults."""
         return self.points if self.verdict == "passed" else self.partial_points
 
+    @property
+    def if_accepted(self) -> GoalResult:
+        """The result if the instructor accepts every doubt that has no ruling yet."""
+        if self.is_accepted is not None or self.points_if_accepted <= self.earned:
+            return self
+        verdict = "passed" if self.points_if_accepted == self.points else "failed"
+        return replace(self, verdict=verdict, partial_points=self.points_if_accepted)
+
     def to_dict(self) -> dict[str, Any]:
         """Return a JSON-serializable dict for reports."""
         reported = {name: value for name, value in vars(self).items() if name not in _UNREPORTED}
         message = _NOT_EVALUATED.get(self.verdict, str(self.diagnosis or self.sentence))
         if self.verdict == "failed" and not (self.diagnosis or self.is_question):
             message = ""  # The feedback is about the goal, and may not be true of this answer.
+        if self.is_accepted is not None:
+            verb = "accepted" if self.is_accepted else "refused"
+            message = f"The instructor has {verb} this repair: {'. '.join(self.doubts)}."
         reported["diagnosis"] = self.diagnosis and self.diagnosis.to_dict()
         lists = {"labels": list(self.labels), "doubts": list(self.doubts)}
-        return {**reported, **lists, "earned": self.earned, "message": message}
+        return {**reported, **lists, **_about_case(self), "earned": self.earned, "message": message}
 
 
 @dataclass(frozen=True)
@@ -400,12 +430,8 @@ class Evaluation:
 
     @property
     def if_accepted(self) -> Evaluation:
-        """The evaluation if the instructor accepts every doubtful repair."""
-        goals = []
-        for goal in self.goals:
-            verdict = "passed" if goal.points_if_accepted == goal.points else goal.verdict
-            goals.append(replace(goal, verdict=verdict, partial_points=goal.points_if_accepted) if goal.case else goal)
-        return replace(self, goals=tuple(goals))
+        """The evaluation if the instructor accepts every doubt that has no ruling yet."""
+        return replace(self, goals=tuple(goal.if_accepted for goal in self.goals))
 
     @property
     def is_solved(self) -> bool:

@@ -3,6 +3,7 @@
 from typing import NamedTuple
 
 from k8scourse.checking.phases import PHASES, PollingPhase
+from k8scourse.checking.rulings import Ruling
 from k8scourse.checking.task_session import Checkpoint, TaskSession
 from k8scourse.tasks.model import DEFAULT_MAX_STEPS
 
@@ -25,7 +26,7 @@ def works_of(session: TaskSession) -> list[Work]:
 
 
 class Effort(NamedTuple):
-    """How much work checking an answer may take."""
+    """How much work checking an answer may take, and what the instructor has ruled."""
 
     max_steps: int = DEFAULT_MAX_STEPS
     phases: tuple[PollingPhase, ...] = PHASES
@@ -40,3 +41,9 @@ class Effort(NamedTuple):
     """Whether each failed goal gets its evidence, and what one search for a fix adds."""
     reveals: bool = False
     """Whether that may show what the learner was to find, and the fix."""
+    rulings: tuple[tuple[str, Ruling], ...] = ()
+    """The instructor's rulings, each after its case."""
+
+    def ruling_on(self, case: str) -> Ruling | None:
+        """Return the ruling on a case, or None."""
+        return dict(self.rulings).get(case)

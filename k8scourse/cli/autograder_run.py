@@ -8,6 +8,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
+from k8scourse.checking.rulings import Ruling
 from k8scourse.content.loader import find_task
 from k8scourse.grading.audit import GradeAudit
 from k8scourse.grading.classroom.accounts import Account
@@ -24,7 +25,6 @@ from k8scourse.grading.lms.layout import SingleSubmissionLayout
 from k8scourse.grading.sanitize import printable
 from k8scourse.grading.scores.final_grades import GradeOverride, compute_final_grades
 from k8scourse.grading.scores.grades import LearnerGrades
-from k8scourse.grading.scores.repairs import RepairDecision, decided_record
 from k8scourse.grading.submissions.archives import ExtractionResult
 from k8scourse.grading.submissions.discovery import Submission, find_submissions
 from k8scourse.grading.submissions.doubts import CONTRADICTION
@@ -72,6 +72,7 @@ def _load(home: Path) -> tuple[Assignment, Grader]:
         dropped_faults=assignment.dropped_faults,
         accept_variant=frozenset(settings["accept_variant"]),
         omitted=assignment.dropped,
+        rulings={(task, case): Ruling(*one) for task, case, one in settings["repairs"]},
     )
     return assignment, grader
 
@@ -89,7 +90,6 @@ def grade_submission(home: Path) -> dict[str, Any]:
     with closing(Worker()) as worker:
         record = grader.grade(entry, worker)
     settings = _settings(home)
-    record = decided_record(record, {(task, case): RepairDecision(*one) for task, case, one in settings["repairs"]})
     overrides = {
         task: GradeOverride(**one) for learner, task, one in settings["overrides"] if learner == record.learner
     }

@@ -33,7 +33,9 @@ from k8scourse.grading.grade_sheet import GradeSheet, InvalidSheetError
 from k8scourse.grading.gradebook import history
 from k8scourse.grading.gradebook.book import Gradebook
 from k8scourse.grading.gradebook.database import GradebookError
+from k8scourse.grading.gradebook.earlier_rulings import carried_over
 from k8scourse.grading.gradebook.history import current_author
+from k8scourse.grading.gradebook.repairs_file import REPAIRS_FILE, read_repairs, write_repairs
 from k8scourse.grading.gradebook.uploads import EVERYONE
 from k8scourse.grading.lms.detection import FOLDERS, UnknownLayoutError
 from k8scourse.grading.lms.nbgrader import check_release
@@ -65,6 +67,7 @@ from k8scourse.grading.reports.outputs import Outputs, output_names
 from k8scourse.grading.reports.run_inputs import current_inputs, recording_inputs
 from k8scourse.grading.reports.sanity_checks import Attention, grading_warnings, unchecked_ids
 from k8scourse.grading.sanitize import printable
+from k8scourse.grading.scores.grades import Grade
 from k8scourse.grading.submissions.archives import UnreadableArchiveError
 from k8scourse.grading.submissions.collection import Expected, collect, misplaced_submissions
 from k8scourse.grading.submissions.discovery import Submission
@@ -142,6 +145,7 @@ class GradingJob:
                 dropped_faults=assignment.dropped_faults,
                 accept_variant=assignment.accept_variant,
                 omitted=assignment.dropped,
+                rulings=read_repairs(course.folder / REPAIRS_FILE),
             ),
             roster=course.learners,
             assignment=assignment,
@@ -246,6 +250,12 @@ def _grade_entries(
         reveals = {entry.learner.id: embargo.open_exercises(entry.learner.id) for entry in entries}
         job = replace(job, grader=replace(job.grader, reveals=reveals))
         _grade_with_progress(job.grader, entries, grade_log, pool, jobs)
+        graded = grade_log.read([entry.learner.id for entry in entries])
+        if (rulings := carried_over(job.grader.rulings, gradebook, graded)) != job.grader.rulings:
+            if not args.dry_run:
+                write_repairs(job.overrides.with_name(REPAIRS_FILE), rulings)
+            job = replace(job, grader=replace(job.grader, rulings=rulings))
+            _grade_with_progress(job.grader, entries, grade_log, pool, jobs)
         if shared_ids := _shared_ids(entries, grade_log):
             entries = [one if one.submission else one._replace(doubts=(*one.doubts, *shared_ids)) for one in entries]
             _grade_with_progress(job.grader, entries, grade_log, pool, jobs)
@@ -264,7 +274,13 @@ def _grade_entries(
             one.learner.id: find_hand_ins(one.submission, job.assignment.name) for one in entries if one.submission
         }
         audit = GradeAudit(job.assignment, hand_ins)
-        write = partial(gradebook.write, *update, review=audit.review, were_reports_sent=not args.unsent_reports)
+        write = partial(
+            gradebook.write,
+            *update,
+            review=audit.review,
+            grade_again=partial(_graded_again, job.grader, pool),
+            were_reports_sent=not args.unsent_reports,
+        )
         if args.dry_run:
             print_changes(write(dry_run=True), outputs.people, out)
             print("nothing was changed; to apply the changes, rerun without --dry-run", file=out)
@@ -305,6 +321,11 @@ def _grade_entries(
         grade_log.close()
         gradebook.close()
     return 0
+
+
+def _graded_again(grader: Grader, pool: GradingPool, grade: Grade) -> Grade:
+    with pool.borrow() as worker:
+        return grader.graded_again(grade, worker)
 
 
 def _misplaced_warnings(job: GradingJob, outputs: Outputs) -> Attention:

@@ -18,7 +18,7 @@ from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.lms.layout import SubmissionTime
 from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades, GradeOverride
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
-from k8scourse.grading.scores.repairs import refused_penalty
+from k8scourse.grading.scores.rulings import refused_penalty
 from k8scourse.tasks.handout import variant_id
 from k8scourse.tasks.receipt import Check, Claim, Receipt
 

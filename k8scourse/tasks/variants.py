@@ -187,6 +187,11 @@ def _lookup(name: str, values: Mapping[str, Any]) -> Any:
 
 def without_variant(text: str, variant: Variant) -> str:
     """Replace variant values in *text* with `$(name)` and mask the suffixes of generated names."""
+    return _GENERATED.sub("-…", with_variable_names(text, variant))
+
+
+def with_variable_names(text: str, variant: Variant) -> str:
+    """Replace variant values in *text* with `$(name)`."""
     names: dict[str, str] = {}
     for path, value in all_fields(variant.values):
         if isinstance(value, str | int) and str(value):
@@ -195,4 +200,4 @@ def without_variant(text: str, variant: Variant) -> str:
         longest_first = sorted(names, key=lambda value: (-len(value), value))
         words = re.compile(rf"(?<![\w.])(?:{'|'.join(map(re.escape, longest_first))})(?!\w)")
         text = words.sub(lambda found: names[found[0]], text)
-    return _GENERATED.sub("-…", text)
+    return text

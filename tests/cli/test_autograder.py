@@ -10,6 +10,7 @@ from pathlib import Path
 import pytest
 
 import k8scourse.cli.main
+from k8scourse.checking.rulings import Ruling
 from k8scourse.cli.autograder import BrokenAutograderError, write_autograder
 from k8scourse.cli.main import main
 from k8scourse.course.transfer.hand_in import hand_in
@@ -17,7 +18,7 @@ from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.scaffold import PLANS
 from k8scourse.grading.gradebook.repairs_file import REPAIRS_FILE, write_repairs
 from k8scourse.grading.scores.grades import LearnerGrades
-from k8scourse.grading.scores.repairs import RepairDecision, undecided_goals
+from k8scourse.grading.scores.rulings import undecided_goals
 from tests.support.documents import ROOT, fences
 from tests.support.grading.classes import PLACE_ID, PREDICT_ID, write
 from tests.support.grading.downloads import Course, download, open_attempt, opened
@@ -96,7 +97,7 @@ def test_a_decision_on_an_unforeseen_change_applies_in_gradescope(course: Course
     assert course.grade()["ada"] == ""
     record = LearnerGrades.from_dict(json.loads(Path("grades/homework/grades.jsonl").read_text().splitlines()[0]))
     (change,) = undecided_goals(record.grades[0])
-    write_repairs(Path(REPAIRS_FILE), {(PLACE_ID, change["case"]): RepairDecision(is_accepted=False)})
+    write_repairs(Path(REPAIRS_FILE), {(PLACE_ID, change["case"]): Ruling(is_accepted=False)})
     upload_again()
     results, _ = autograde("work.zip", work)
     assert (results["score"], results["extra_data"]) == (1.5, {"pending": 0})

@@ -17,6 +17,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from k8scourse import __version__
+from k8scourse.checking.rulings import Ruling
 from k8scourse.cli.main import main
 from k8scourse.content.folders import content_dir
 from k8scourse.content.loader import exercise_ids, find_task, task_ids
@@ -27,7 +28,6 @@ from k8scourse.course.transfer.open_assignment import open_assignment
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.grading.gradebook.repairs_file import REPAIRS_FILE, write_repairs
-from k8scourse.grading.scores.repairs import RepairDecision
 from k8scourse.tasks.answer_cells import as_answers
 from k8scourse.tasks.assignment_file import Item
 from k8scourse.tasks.handout import parse_handout
@@ -183,7 +183,7 @@ def _refuse_unforeseen_changes(name: str) -> None:
     rows = map(json.loads, Path("grades", name, "grades.jsonl").read_text().splitlines())
     results = [grade["result"] for row in rows for grade in row["grades"] if grade["status"] == "other repair"]
     (case,) = {note["case"] for result in results for note in result["notes"]}
-    write_repairs(Path(REPAIRS_FILE), {(TASK, case): RepairDecision(is_accepted=False)})
+    write_repairs(Path(REPAIRS_FILE), {(TASK, case): Ruling(is_accepted=False)})
 
 
 def _teach() -> None:

@@ -4,7 +4,7 @@ The comparison covers the existing Pods, every Pod and namespace that could be c
 the cluster, and optionally IPv6. One representative stands for all the endpoints that no policy can distinguish.
 """
 
-from collections.abc import Iterable, Iterator, Sequence
+from collections.abc import Callable, Iterable, Iterator, Sequence
 from dataclasses import replace
 from ipaddress import IPv4Address, IPv4Network, IPv6Address, IPv6Network
 from itertools import pairwise
@@ -75,11 +75,16 @@ class PolicyComparison:
         self._classes = EquivalenceClasses(self._endpoints, interest, self._behavior)
 
     def first_extra(
-        self, book: PolicyIndex, bound: PolicyIndex, directions: Sequence[str] = DIRECTIONS
+        self,
+        book: PolicyIndex,
+        bound: PolicyIndex,
+        directions: Sequence[str] = DIRECTIONS,
+        *,
+        ignores: Callable[[Connection], bool] = lambda _: False,
     ) -> Connection | None:
         """Return a connection that *book* allows and *bound* denies, preferring existing Pods, or None.
 
-        Only the rules for *directions* are considered.
+        Only the rules for *directions* are considered. It *ignores* only connections of Pods that do not exist.
         """
         hypothetical: Connection | None = None
         for protocol in PROTOCOLS:
@@ -96,7 +101,8 @@ class PolicyComparison:
                     # A Pod can always connect to itself, so the example needs a second one.
                     if source.is_same(destination):
                         destination = replace(destination, name=ANOTHER_POD)
-                    hypothetical = hypothetical or Connection(source, destination, port, protocol)
+                    if hypothetical is None and not ignores(extra := Connection(source, destination, port, protocol)):
+                        hypothetical = extra
         return hypothetical
 
     def _allowed(self, compiler: RuleCompiler, book: PolicyIndex, direction: str) -> list[Pair]:

@@ -1,14 +1,14 @@
 """Gives each goal of a private exam its points, or leaves them to the instructor."""
 
-import hashlib
 import json
 import re
-from collections.abc import Sequence
+from collections.abc import Sequence, Set
 from dataclasses import dataclass, field, replace
 from typing import NamedTuple
 
 from k8scourse.api import Cluster
 from k8scourse.checking.answer_cluster import AnswerBackend
+from k8scourse.checking.change_facts import edit_facts
 from k8scourse.checking.effects.comparison import ACCESS_KINDS
 from k8scourse.checking.exam_goals.goal_comparison import GoalComparison
 from k8scourse.checking.exam_goals.judgment import Judgment, Verdict
@@ -17,6 +17,8 @@ from k8scourse.checking.net_change import net_change
 from k8scourse.checking.objects import is_gone, object_id
 from k8scourse.checking.result import GoalResult
 from k8scourse.checking.rules.footprint import RECOVERY_TIME, Violation
+from k8scourse.checking.rules.writes import ObjectWrites
+from k8scourse.checking.rulings import case_id
 from k8scourse.checking.starting_state import starting_state
 from k8scourse.kube.kubelet.queries import AssumedPart
 from k8scourse.kube.machinery.fieldpath import all_fields, format_path
@@ -80,7 +82,9 @@ class ExamRunner(GoalRunner):
             return tested
         repaired, doubted, partial_doubts = self._repaired_faults(goal)
         result = failure or GoalResult(goal.id, "failed", goal.points, goal.feedback)
-        result = replace(result, partial_points=partial_points(goal, repaired), changes=self._changes(goal))
+        result = replace(
+            result, partial_points=partial_points(goal, repaired), changes=net_change(self.edits_for(goal))
+        )
         if repaired:
             numbers = " and ".join(sorted(repaired))
             text = f"{len(repaired)} of {_fault_count(goal)} faults (number {numbers} in the list of faults)"
@@ -180,25 +184,37 @@ class ExamRunner(GoalRunner):
 
     # What the instructor sees
 
-    def _changes(self, goal: Goal) -> str:
-        """Return the learner's net change to the goal's objects, and then to those that belong to no goal."""
-        own = set(map(object_id, goal.guards.get("same_application", {}).get("objects", ())))
-        of_any_goal = set(map(object_id, self.exam.healthy_objects(self._variant)))
+    def net_edits(self, subjects: Set[str] = frozenset()) -> list[ObjectWrites]:
+        """Return the writes to *subjects* and to what belongs to no goal. The goals answer for their own objects."""
+        of_goals = set(map(object_id, self.exam.healthy_objects(self._variant))) - subjects
         edits = []
-        further = []
-        for edit in self.work.checkpoint.footprint.edits:
-            obj = edit.original or edit.remaining
-            if obj is None or controller_of(obj) or obj in self.ignored:
-                continue
-            if object_id(obj) in own:
+        for edit in super().net_edits(subjects):
+            obj = edit.original or edit.written or {}
+            if object_id(obj) not in of_goals and (object_id(obj) in subjects or not controller_of(obj)):
                 edits.append(edit)
-            elif object_id(obj) not in of_any_goal:
-                further.append(edit)
-        return net_change([*edits, *further])
+        return edits
+
+    def edits_for(self, goal: Goal) -> list[ObjectWrites]:
+        """Return the writes to the goal's objects, and then to those that belong to no goal."""
+        own = set(map(object_id, goal.guards.get("same_application", {}).get("objects", ())))
+        edits = self.net_edits(own)
+        return sorted(edits, key=lambda edit: object_id(edit.original or edit.written or {}) not in own)
+
+    @property
+    def _own_values(self) -> Variant:
+        names = self.exam.settings.get("variables", {})  # The other values only choose the faults.
+        return Variant(self.instance.seed, {name: self._variant.values[name] for name in names})
 
     def _case(self, goal: Goal, doubts: Sequence[Judgment]) -> str:
-        """Return an ID that answers share if they differ from the healthy application in the same way."""
-        facts = {json.dumps(judgment.facts, sort_keys=True, default=_plain) for judgment in doubts}
+        """Return an ID that answers share if they differ from the healthy application in the same way.
+
+        Each learner starts from another fault, so that difference is their net change. The other goals are independent.
+        """
+        differences = [(one.place, one.expected, one.found) for one in self._compare(goal).differences]
+        facts = {
+            json.dumps(fact, sort_keys=True, default=_plain)
+            for fact in (*differences, *(judgment.facts for judgment in doubts))
+        }
         # Learners have different names and numbers for the same things.
         variables = {name: self._variant.values[name] for name in self.exam.variables_of(goal.id)}
         paths = {str(value): path for path, value in all_fields(variables) if isinstance(value, str | int)}
@@ -206,7 +222,7 @@ class ExamRunner(GoalRunner):
             pattern = re.compile(rf"(?<!\w){re.escape(value)}(?!\w)")
             stand_in = format_path(paths[value]).encode().hex()
             facts = {pattern.sub(f"_{stand_in}", text) for text in facts}
-        return f"{goal.id}-{hashlib.sha256(json.dumps(sorted(facts)).encode()).hexdigest()[:12]}"
+        return case_id(goal.id, facts | edit_facts(self.net_edits(), self._own_values))
 
 
 def _published(ingresses: Sequence[Object]) -> set[str]:

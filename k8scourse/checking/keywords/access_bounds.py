@@ -7,12 +7,12 @@ from k8scourse.analysis.access.bounds import PermissionDifference, Permissions, 
 from k8scourse.analysis.access.matches import source_role
 from k8scourse.analysis.access.special_verbs import all_rows
 from k8scourse.analysis.access.subjects import parse_subject
-from k8scourse.analysis.policies.bounds import ANOTHER_POD, PolicyComparison, TooComplexError, excess_connection
+from k8scourse.analysis.policies.bounds import ANOTHER_POD, PolicyComparison, TooComplexError
 from k8scourse.analysis.policies.references import client_policies, egress_policies, reference_policies
 from k8scourse.analysis.reasons.words import policies_phrase
 from k8scourse.checking.answer_cluster import AnswerBackend, answer_backend
 from k8scourse.checking.counterexamples import Counterexample, permission_witness
-from k8scourse.checking.keywords.doubts import doubt_about_connection
+from k8scourse.checking.keywords.doubts import doubt_about_connection, is_tolerated
 from k8scourse.kube.apiserver.authorization.rules import rule_allows
 from k8scourse.kube.apiserver.request import RequestInfo
 from k8scourse.kube.networking.policies.network import ClusterNetwork
@@ -66,11 +66,16 @@ def connections(context: ScenarioContext, argument: Argument) -> UnmetExpectatio
         argument = {"permitted": specs, "direction": EGRESS}
     directions = (argument["direction"],) if "direction" in argument else DIRECTIONS
     doubted = None
+
+    def is_allowed_for_now(connection: Connection) -> bool:
+        return is_tolerated(doubt_about_connection(network, connection))
+
     try:
         if "permitted" in argument:
             permitted = reference_policies(argument["permitted"])
             # The cluster has no IPv6, so nothing is required there, but a dual-stack cluster would allow it.
-            if extra := excess_connection(network, permitted, directions, with_ipv6=True):
+            comparison = PolicyComparison(network, [network.book, permitted], with_ipv6=True)
+            if extra := comparison.first_extra(network.book, permitted, directions, ignores=is_allowed_for_now):
                 example = _excess_connection(network, permitted, extra, directions)
                 doubt = doubt_about_connection(network, extra)
                 example = replace(example, symptom="a connection that the goal forbids is still allowed", doubt=doubt)

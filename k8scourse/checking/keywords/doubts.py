@@ -1,9 +1,13 @@
 """Recognizes an answer that misses a goal's wording, although it has the same effect in the present cluster.
 
 Whether it counts depends on what the task is meant to teach. So the goal fails, and in graded work the
-instructor decides.
+instructor decides. A ruling can give points only for a test that has run to its end, so the test runs again with its
+doubts tolerated.
 """
 
+from collections.abc import Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
 from typing import Any
 
 from k8scourse.analysis.policies.bounds import NAME_LABEL, NEW_NAMESPACE
@@ -25,6 +29,26 @@ from k8scourse.kube.storage.well_known import PROVISIONED_BY
 from k8scourse.scenario.wording.fields import Argument
 
 _NODE_LABELS = Fact("scheduling", "required node labels")
+_tolerated: ContextVar[list[str] | None] = ContextVar("tolerated doubts", default=None)
+"""A goal's Python function calls the expectations itself, so no argument could reach them all."""
+
+
+@contextmanager
+def tolerating_doubts() -> Iterator[list[str]]:
+    """Let the expectations in this block pass if they have only a doubt. Yield the list of those doubts."""
+    doubts: list[str] = []
+    with _tolerated.set(doubts):
+        yield doubts
+
+
+def is_tolerated(doubt: str) -> bool:
+    """Return whether there is a doubt and the present test goes on despite it. If so, note it."""
+    doubts = _tolerated.get()
+    if doubts is None or not doubt:
+        return False
+    if doubt not in doubts:
+        doubts.append(doubt)
+    return True
 
 
 def doubt_about(backend: AnswerBackend, argument: Argument, obj: Object, fact: Fact, found: Any) -> str:

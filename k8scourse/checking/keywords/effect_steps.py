@@ -9,7 +9,7 @@ from k8scourse.checking.effects.commands import Unrunnable
 from k8scourse.checking.effects.design import Design
 from k8scourse.checking.effects.facts import OUTCOMES, Fact, Facts, facts_of, is_same_fact, meets_fact
 from k8scourse.checking.effects.jobs import self_deleting_jobs
-from k8scourse.checking.keywords.doubts import doubt_about, hides_old_files
+from k8scourse.checking.keywords.doubts import doubt_about, hides_old_files, is_tolerated
 from k8scourse.checking.objects import containers_of, is_gone, object_id, stored_objects
 from k8scourse.checking.wording.effects import describe_fact
 from k8scourse.kube.machinery.objects import Object
@@ -72,7 +72,9 @@ def effects(context: ScenarioContext, argument: Argument) -> UnmetExpectation | 
     def meets(fact: Fact, found: Any, stated: Any) -> bool:
         return meets_fact(fact, found, stated) and not hides_old_files(backend, argument, fact, found, stated)
 
-    return _first_unmet(context, argument, meets)
+    unmet = _first_unmet(context, argument, meets)
+    effect = differing_effect(unmet.found) if unmet else None
+    return None if effect and is_tolerated(effect.doubt) else unmet
 
 
 @expectation(

@@ -110,7 +110,8 @@ def grade_class(
     waiting: list[tuple[GradingEntry, str]] = []
     for entry in entries:
         key = grader.key(entry)
-        if grade_log.has(entry.learner.id, key):
+        previous = next(grade_log.read([entry.learner.id]), None)
+        if grade_log.has(entry.learner.id, grader.with_rulings(key, previous)):
             yield entry
         else:
             waiting.append((entry, key))
@@ -150,5 +151,5 @@ def _grade_pending(
         done, _ = wait(running, return_when=FIRST_COMPLETED)
         for future in done:
             entry, key = running.pop(future)
-            grade_log.add(future.result(), key)
+            grade_log.add(future.result(), grader.with_rulings(key, future.result()))
             yield entry

@@ -6,7 +6,8 @@ An answer loses points only if it is certain to be the learner's answer; otherwi
 
 import json
 import re
-from collections.abc import Callable, Mapping, Sequence
+from collections.abc import Callable, Iterable, Mapping, Sequence
+from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -14,6 +15,7 @@ from typing import Any, NamedTuple
 from k8scourse import __version__
 from k8scourse.checking.answers import MAX_ANSWER_LENGTH
 from k8scourse.checking.result import ResultCache
+from k8scourse.checking.rulings import Ruling, Rulings
 from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.classroom.assigned import asks_the_same, received, regrading_doubt, versions_that_count
 from k8scourse.grading.classroom.roster import Learner, variant_for
@@ -38,7 +40,15 @@ from k8scourse.grading.scores.grades import (
     first_reason,
     with_waived_goals,
 )
-from k8scourse.grading.scores.repairs import decided_grade, most_points, with_discarded_results
+from k8scourse.grading.scores.rulings import (
+    RULED_STATUSES,
+    CourseRulings,
+    awaiting_rulings,
+    cases_in,
+    most_points,
+    refused_penalty,
+    undecided_goals,
+)
 from k8scourse.grading.submissions.discovery import Submission, fingerprint
 from k8scourse.grading.submissions.doubts import Doubt
 from k8scourse.host.build import build_id
@@ -49,6 +59,7 @@ from k8scourse.tasks.earlier_versions import at_version
 from k8scourse.tasks.exams.model import Exam
 from k8scourse.tasks.model import DEFAULT_MAX_STEPS, Task
 from k8scourse.tasks.variants import SELF_STUDY, Variant
+from k8scourse.upgrades.rulings import is_from_earlier_release
 
 MAX_ATTEMPTS = 20
 """The maximum number of graded attempts per exercise."""
@@ -101,6 +112,7 @@ class Grader:
     """The tasks and questions that were handed out, and whose answers are ignored."""
     reveals: Mapping[str, Sequence[str]] = field(default_factory=dict)
     """The exercises whose explanations withhold nothing, by learner."""
+    rulings: CourseRulings = field(default_factory=dict)
 
     @property
     def items(self) -> list[GradedItem]:
@@ -108,7 +120,7 @@ class Grader:
         return [*self.exercises, *self.questions]
 
     def key(self, entry: GradingEntry) -> str:
-        """Return a digest of all inputs that affect the grades of *entry*."""
+        """Return a digest of all inputs that affect the grades of *entry*, apart from the rulings."""
         submission = entry.submission
         files: list[object] = []
         if submission:
@@ -125,6 +137,11 @@ class Grader:
         owner = [entry.learner.id, entry.on_roster, entry.doubts, typed, entry.learner.team, entry.standing]
         owner += entry.foreign_uploads
         return digest([build_id(), self.max_steps, self.known, owner, graded, files])
+
+    def with_rulings(self, key: str, record: LearnerGrades | None) -> str:
+        """Add the rulings on the cases that grading has met to a `key`, so that no other ruling outdates *record*."""
+        cases = record.cases if record else ()
+        return digest([key, [self.rulings.get(case) for case in cases]]) if cases else key
 
     def variants(self, task: Task, learner: Learner) -> list[Variant]:
         """Return the learner's variant of a task, followed by the others in which they may have worked."""
@@ -146,14 +163,37 @@ class Grader:
         explains: bool = False,
         reveals: bool = False,
     ) -> Reply:
-        """Check *answers* through *call*, caching the reply by variant and answers."""
+        """Check *answers* through *call*, with the rulings. The reply also lists the `cases` that the answer has."""
         answers = {part.name: answers[part.name] for part in task.parts if part.name in answers}
         options = {"explains": explains, "reveals": reveals}
-        key = digest([task.id, task.grading_digest, task.variant_digest(variant), answers, self.max_steps, options])
+        # Each request has only the answer's own rulings, so a new ruling leaves all other results in the cache.
+        rulings: dict[str, Ruling] = {}
+        cases: set[str] = set()
+        while "error" not in (reply := self._checked(task, variant, answers, call, rulings, options)):
+            cases |= cases_in(reply["result"])
+            ruled = {case for case in cases if (task.id, case) in self.rulings}
+            if ruled == rulings.keys():
+                return {**reply, "cases": sorted(cases)}
+            rulings = {case: self.rulings[task.id, case] for case in ruled}
+        return reply
+
+    def _checked(
+        self,
+        task: Task,
+        variant: Variant,
+        answers: Mapping[str, str],
+        call: Callable[[WorkerRequest], Reply],
+        rulings: Rulings,
+        options: Mapping[str, bool],
+    ) -> Reply:
+        inputs = [answers, self.max_steps, options, sorted(rulings.items())]
+        key = digest([task.id, task.grading_digest, task.variant_digest(variant), *inputs])
         try:
             reply = json.loads(self.results.get(key) or "")
         except ValueError:  # missing or corrupt
-            reply = call(make_check_request(task, variant.seed, answers, self.max_steps, self.memory, **options))
+            reply = call(
+                make_check_request(task, variant.seed, answers, self.max_steps, self.memory, rulings=rulings, **options)
+            )
             if "error" in reply:
                 return reply
             known = canonical_json(reply)
@@ -183,6 +223,44 @@ class Grader:
             record = LearnerGrades(entry.learner.id, tuple(grades), final=False, standing=entry.standing)
         return replace(record, foreign_uploads=entry.foreign_uploads)
 
+    def graded_again(self, grade: Grade, performer: RequestExecutor) -> Grade:
+        """Return a remembered attempt, whose upload is gone, with the present rulings. Its result has its answer."""
+        task = next((one for one in self.exercises if one.id == grade.exercise), None)
+        stored = grade.result
+        if task is None or stored is None or grade.status not in RULED_STATUSES:
+            return grade
+        unknown = replace(grade, earned=None, status="other repair")
+        if is_from_earlier_release(stored):  # It lacks the answer, so no ruling can reach it any more.
+            return replace(unknown, result=None) if grade.earned is None else grade
+        is_current = stored["rulings"] == _rulings_on(task, stored["rulings"], self.rulings)
+        if is_current and (grade.earned is not None or undecided_goals(grade)):
+            return grade
+        if stored["version"] == task.version:
+            variant = task.variant(stored["variant"])
+            with suppress(WorkerTimeoutError, WorkerDiedError):
+                reply = self.evaluate(task, variant, stored["answers"], performer.call)
+                if "error" not in reply:
+                    return awaiting_rulings(self.scored(unknown, task, variant, stored["answers"], reply))
+        return replace(unknown, result=None) if undecided_goals(grade) else unknown
+
+    def scored(self, blank: Grade, task: Task, variant: Variant, answers: Mapping[str, str], reply: Reply) -> Grade:
+        """Return *blank* with the result that `evaluate` has replied."""
+        result = reply["result"]
+        if isinstance(task, Exam) and self.dropped_faults:
+            dropped = [one for one in task.faults(variant) if task.fault_name(one) in self.dropped_faults]
+            result = with_waived_goals(result, [goal for one in dropped for goal in task.goals_of(one)])
+        if reply["cases"]:
+            result = {**result, "answers": dict(answers), "rulings": _rulings_on(task, reply["cases"], self.rulings)}
+        is_oversized = any(len(text) > MAX_ANSWER_LENGTH for text in answers.values())
+        is_pending = (result["problem"] and is_oversized) or _is_undecided(result)
+        return replace(
+            blank,
+            earned=None if is_pending else result["earned"],
+            status="not graded" if is_pending else "graded",
+            reason=first_reason(result),
+            result=result,
+        )
+
     def ungraded(self, item: GradedItem, entry: GradingEntry) -> Grade:
         """Return a pending grade without a reason."""
         seed = self.variants(item, entry.learner)[0].seed if isinstance(item, Task) else SELF_STUDY
@@ -205,6 +283,7 @@ class _Grading:
         )
         self.final = True
         self.answers: dict[str, Mapping[str, str]] = {}
+        self.cases: set[tuple[str, str]] = set()
 
     def grades(self) -> LearnerGrades:
         self.files.read(self.entry.submission, self.entry.doubts)
@@ -216,7 +295,8 @@ class _Grading:
         earlier = tuple(grade for grades in attempts for grade in grades[:-1])
         fields = self.entry.learner.id, last, tuple(self.files.rejected_files), self.final, earlier
         is_in_doubt = earlier or any(grade.status in ("unread", "ambiguous") for grade in last)
-        return LearnerGrades(*fields, self.answers, self.files.excerpts if is_in_doubt else {}, self.entry.standing)
+        record = LearnerGrades(*fields, self.answers, self.files.excerpts if is_in_doubt else {}, self.entry.standing)
+        return replace(record, cases=tuple(sorted(self.cases)))
 
     def _with_authors(self, grade: Grade) -> Grade:
         """Note the signs of somebody else's work."""
@@ -304,8 +384,8 @@ class _Grading:
             grade = _doubted(grade, "unread", "; ".join(map(str, unread[:MAX_WARNINGS])))
             if grade.status == "unread":
                 grade = replace(grade, fingerprint=_short_digest(contents))
-        # A doubtful repair comes last, so that deciding it cannot hide another reason for a pending grade.
-        return [decided_grade(one, {}) for one in (*self._with_best_explained(task, earlier, grade), grade)]
+        # A missing ruling comes last, so that it cannot hide another reason for a pending grade.
+        return [awaiting_rulings(one) for one in (*self._with_best_explained(task, earlier, grade), grade)]
 
     def _with_best_explained(
         self, task: Task, earlier: Sequence[tuple[Grade, SubmittedAttempt]], latest: Grade
@@ -371,8 +451,8 @@ class _Grading:
             elif not _may_be_better(grade, other) and not later.is_unchanged(task):
                 # The report explains the last try. The instructor's decisions still belong to the same answer.
                 grade, attempt = replace(other, fingerprint=grade.fingerprint), later
-        # With hidden goals, the workbench cannot test every rule.
-        unseen_penalty = grade.result["penalty"] if grade.result and task.has_hidden_goals else 0
+        # The workbench knows no rulings, and with hidden goals, it cannot test every rule.
+        unseen_penalty = grade.result["penalty"] if grade.result and task.has_hidden_goals else refused_penalty(grade)
         if grade.earned is not None and grade.earned + unseen_penalty < attempt.recorded:
             grade = _doubted(grade, "ambiguous", f"the workbench recorded {attempt.recorded}")
         if attempt.doubt:
@@ -404,15 +484,13 @@ class _Grading:
     def _with_discarded_work(self, task: Task, attempt: SubmittedAttempt, grade: Grade) -> Grade:
         """Make a grade pending unless the work before Start over is known to earn no more."""
         doubt = "the learner started over too often to grade all their work" if attempt.has_more_discarded else ""
-        discarded = []
         for answers in reversed(attempt.discarded):
-            discarded.append(self._check(task, replace(attempt, answers=answers)))
-            earned = most_points(discarded[-1])
+            earned = most_points(self._check(task, replace(attempt, answers=answers)))
             if (earned or 0) > (most_points(grade) or 0):
                 return _doubted(grade, "ambiguous", f"the work before Start over would earn {earned}")
             if earned is None:
                 doubt = "the work before Start over could not be graded"
-        return _doubted(grade, "ambiguous", doubt) if doubt else with_discarded_results(grade, discarded)
+        return _doubted(grade, "ambiguous", doubt) if doubt else grade
 
     def _with_saved_files(self, task: Task, attempt: SubmittedAttempt, grade: Grade) -> Grade:
         """Make a grade pending if the files that the learner has saved but not applied would earn more."""
@@ -495,21 +573,16 @@ class _Grading:
         reply = self.grader.evaluate(task, variant, answers, self._call)
         if "error" in reply:
             return replace(blank, reason=reply["error"])
-        result = reply["result"]
-        if isinstance(task, Exam) and self.grader.dropped_faults:
-            dropped = [one for one in task.faults(variant) if task.fault_name(one) in self.grader.dropped_faults]
-            result = with_waived_goals(result, [goal for one in dropped for goal in task.goals_of(one)])
-        is_untouched = attempt.is_unchanged(task)
-        is_oversized = any(len(text) > MAX_ANSWER_LENGTH for text in answers.values())
-        is_pending = (result["problem"] and is_oversized) or _is_undecided(result)
-        return replace(
-            blank,
-            earned=None if is_pending else result["earned"],
-            status="not graded" if is_pending else "graded",
-            reason="the exercise was handed in without an answer" if is_untouched else first_reason(result),
-            reason_code="untouched" if is_untouched else "",
-            result=result,
-        )
+        self.cases.update((task.id, case) for case in reply["cases"])
+        grade = self.grader.scored(blank, task, variant, answers, reply)
+        if attempt.is_unchanged(task):
+            return replace(grade, reason="the exercise was handed in without an answer", reason_code="untouched")
+        return grade
+
+
+def _rulings_on(task: Task, cases: Iterable[str], rulings: CourseRulings) -> dict[str, bool | None]:
+    """Return whether each case is accepted, or None if it has no ruling."""
+    return {case: rulings[task.id, case].is_accepted if (task.id, case) in rulings else None for case in cases}
 
 
 def _is_undecided(result: Mapping[str, Any]) -> bool:

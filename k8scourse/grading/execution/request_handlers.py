@@ -14,6 +14,7 @@ from pathlib import Path
 from tempfile import TemporaryDirectory
 
 from k8scourse.checking.checker import check_answer
+from k8scourse.checking.rulings import Ruling
 from k8scourse.checking.starting_state import BrokenTaskError
 from k8scourse.content.loader import find_task, load_task, task_path
 from k8scourse.errors import K8sCourseError
@@ -116,6 +117,7 @@ def _check(request: WorkerRequest) -> Reply:
     memory = _open_cache(request["memory"]) if request["memory"] else None
     task.correct_answers(variant)  # An exam reads them from its catalog, which the sandbox cannot.
     options = {"max_steps": max_steps, "explains": request["explains"], "reveals": request["reveals"], "cache": memory}
+    options["rulings"] = {case: Ruling(*ruling) for case, ruling in request["rulings"].items()}
     try:
         result = run_sandboxed(lambda: check_answer(task, variant, request["answers"], **options))
     except BrokenTaskError as error:

@@ -6,6 +6,7 @@ from collections.abc import Mapping
 from pathlib import Path
 from typing import Any
 
+from k8scourse.checking.rulings import Rulings
 from k8scourse.content.loader import is_built_in
 from k8scourse.tasks.earlier_versions import python_checks
 from k8scourse.tasks.model import Task
@@ -33,6 +34,7 @@ def make_check_request(
     *,
     explains: bool = False,
     reveals: bool = False,
+    rulings: Rulings | None = None,
 ) -> WorkerRequest:
     """Return a request that checks *answers*. The reply is {result} or {error}.
 
@@ -40,7 +42,8 @@ def make_check_request(
     *explains* gets the diagnoses and the `mistakes`. If it also *reveals*, they withhold nothing.
     """
     options = {"max_steps": max_steps, "memory": str(memory or ""), "explains": explains, "reveals": reveals}
-    return {"do": "check", **_name(task, seed), "answers": dict(answers), **options}
+    ruled = {case: [ruling.is_accepted, ruling.reason] for case, ruling in (rulings or {}).items()}
+    return {"do": "check", **_name(task, seed), "answers": dict(answers), "rulings": ruled, **options}
 
 
 def make_replay_request(task: Task, seed: str, answers: Mapping[str, str]) -> WorkerRequest:

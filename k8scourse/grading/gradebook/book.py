@@ -10,6 +10,7 @@ from pathlib import Path
 
 from sqlalchemy import Connection, and_
 
+from k8scourse.checking.rulings import Ruling
 from k8scourse.grading.classroom.policy import GradingPolicy
 from k8scourse.grading.classroom.roster import Learner, People
 from k8scourse.grading.classroom.written import GradedItem
@@ -42,7 +43,6 @@ from k8scourse.grading.scores.final_grades import (
     points_text,
 )
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
-from k8scourse.grading.scores.repairs import RepairDecision, RepairDecisions
 from k8scourse.host.characters import is_safe_line
 from k8scourse.scenario.diagnostics import suggest
 from k8scourse.tasks.exams.private import PrivateExam
@@ -103,12 +103,14 @@ class Gradebook:
         rules: GradingPolicy | None = None,
         *,
         review: Review | None = None,
+        grade_again: Callable[[Grade], Grade] | None = None,
         were_reports_sent: bool = True,
         dry_run: bool = False,
     ) -> list[GradebookChange]:
         """Store check results, compute final grades and return the changes.
 
-        Earlier attempts are kept even if a later collection omits them. The *rules* apply only to *exercises*.
+        Earlier attempts are kept even if a later collection omits them, and *grade_again* applies the rulings to them.
+        The *rules* apply only to *exercises*.
         Unless *reports were sent*, the answer keys in earlier ones hold back no grade. A dry run leaves the database
         unchanged.
         """
@@ -117,8 +119,7 @@ class Gradebook:
                 answer_keys.forget(connection, (exercise.id for exercise in exercises))
             decisions = overrides.load(connection, self.overrides_file)
             rules = rules or GradingPolicy()
-            repairs = self.repair_decisions()
-            changes = _store_run(connection, graded, people, exercises, rules, decisions, repairs, review)
+            changes = _store_run(connection, graded, people, exercises, rules, decisions, grade_again, review)
             _record_changes(connection, changes, author)
             if not dry_run:
                 self._store_edits(connection, decisions, author, applied=[exercise.id for exercise in exercises])
@@ -136,9 +137,8 @@ class Gradebook:
         """Return the final grades that `write` would store, given the *decisions*. The database is left unchanged."""
         previews: list[FinalGrades] = []
         with write_transaction(self._engine, dry_run=True) as connection:
-            repairs = self.repair_decisions()
             for batch in _batches(graded):
-                _store_run(connection, batch, people, exercises, rules, decisions, repairs, review)
+                _store_run(connection, batch, people, exercises, rules, decisions, None, review)
                 marks = _group_final_grades(rows.select(connection, MARKS, [record.learner for record in batch]))
                 previews += (
                     FinalGrades(record.learner, tuple(marks[record.learner][grade.exercise] for grade in record.grades))
@@ -200,10 +200,6 @@ class Gradebook:
 
         return self._decide(learner, exercise, author, update)
 
-    def repair_decisions(self) -> RepairDecisions:
-        """Return the decisions on doubtful repairs, which `scores.repairs` applies to raw scores."""
-        return read_repairs(self.overrides_file.with_name(REPAIRS_FILE))
-
     def doubtful_attempts(self) -> dict[str, list[Grade]]:
         """Return each learner's attempts with a doubtful repair, oldest first, even if their uploads are gone."""
         query = ATTEMPTS.select().where(ATTEMPTS.c.result.is_not(None)).order_by(ATTEMPTS.c.number)
@@ -213,13 +209,14 @@ class Gradebook:
                 attempts.setdefault(row.learner, []).append(records.attempt_from_row(row._asdict()))
         return attempts
 
-    def decide_repair(self, exercise: str, case: str, decision: RepairDecision, author: Author) -> None:
+    def decide_repair(self, exercise: str, case: str, ruling: Ruling, author: Author) -> None:
         """Accept or refuse a kind of repair in every answer that has it, including later ones."""
         with write_transaction(self._engine) as connection:
-            decisions = self.repair_decisions()
-            texts = (_repair_text(case, one) for one in (decisions.get((exercise, case)), decision))
+            path = self.overrides_file.with_name(REPAIRS_FILE)
+            rulings = read_repairs(path)
+            texts = (_repair_text(case, one) for one in (rulings.get((exercise, case)), ruling))
             _record_changes(connection, [GradebookChange("repair", "", exercise, *texts)], author)
-            write_repairs(self.overrides_file.with_name(REPAIRS_FILE), {**decisions, (exercise, case): decision})
+            write_repairs(path, {**rulings, (exercise, case): ruling})
 
     def change_deduction(
         self, exercise: str, text: str, author: Author, new_text: str, points: float
@@ -376,7 +373,7 @@ def _store_run(
     exercises: Sequence[GradedItem],
     rules: GradingPolicy,
     decisions: Overrides,
-    repairs: RepairDecisions,
+    grade_again: Callable[[Grade], Grade] | None,
     review: Review | None,
 ) -> list[GradebookChange]:
     """Store results and the final grades that follow from them, and return the changes."""
@@ -388,7 +385,7 @@ def _store_run(
     with_key = {exercise.id for exercise in exercises if answer_keys.has_answer_key(exercise)}
     for batch in _batches(graded):
         _store_results(connection, batch, people)
-        attempts = _update_attempts(connection, batch, repairs)
+        attempts = _update_attempts(connection, batch, grade_again)
         released = _released_exercises(connection)
         scores = rows.select(connection, EARLIER_SCORES, list(attempts)) if exams else ()
         keys: defaultdict[str, dict[str, rows.Row]] = defaultdict(dict)
@@ -421,13 +418,13 @@ def _store_results(connection: Connection, batch: Sequence[LearnerGrades], peopl
 
 
 def _update_attempts(
-    connection: Connection, batch: Sequence[LearnerGrades], repairs: RepairDecisions
+    connection: Connection, batch: Sequence[LearnerGrades], grade_again: Callable[[Grade], Grade] | None
 ) -> dict[str, dict[str, list[Grade]]]:
     """Store new attempts. Return all attempts by learner and exercise, as `compute_final_grades` expects them."""
     known: defaultdict[tuple[str, str], list[rows.Row]] = defaultdict(list)
     there = rows.select(connection, ATTEMPTS, [record.learner for record in batch])
     for row in sorted(there, key=lambda row: row["number"]):
-        known[row["learner"], row["exercise"]].append(records.decided_attempt_row(row, repairs))
+        known[row["learner"], row["exercise"]].append(row)
     changed: list[rows.Row] = []
     attempts: dict[str, dict[str, list[Grade]]] = {record.learner: {} for record in batch}
     for record in batch:
@@ -436,6 +433,7 @@ def _update_attempts(
             grades = record.attempts(current)
             present = [records.attempt_row(record.learner, grade) for grade in grades if _is_attempt(grade)]
             absent = _absent_attempts(connection, known[record.learner, current.exercise], present)
+            absent = [records.regraded_row(row, grade_again) for row in absent] if grade_again else absent
             changed += [{**row, "number": number} for number, row in enumerate([*absent, *present], 1)]
             # An upload that is in doubt now is still one attempt, so its stored score must not compete with it.
             submitted = {records.attempt_row(record.learner, grade)["answer"] for grade in grades}
@@ -517,7 +515,7 @@ def shared_deductions(decisions: Overrides, exercise: str) -> dict[str, float]:
     return dict(sorted(known.items()))
 
 
-def _repair_text(case: str, decision: RepairDecision | None) -> str:
+def _repair_text(case: str, decision: Ruling | None) -> str:
     return "" if decision is None else f"{case} {'accepted' if decision.is_accepted else 'refused'}"
 
 

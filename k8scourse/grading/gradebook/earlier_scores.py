@@ -6,7 +6,7 @@ from dataclasses import replace
 from k8scourse.grading.gradebook.rows import Row
 from k8scourse.grading.scores.final_grades import FinalGrades
 from k8scourse.grading.scores.grades import Grade
-from k8scourse.grading.scores.repairs import most_points
+from k8scourse.grading.scores.rulings import refused_points
 
 
 def with_earlier_scores(attempts: Mapping[str, Sequence[Grade]], recorded: Sequence[Row]) -> dict[str, list[Grade]]:
@@ -15,9 +15,10 @@ def with_earlier_scores(attempts: Mapping[str, Sequence[Grade]], recorded: Seque
 
     def restored(grade: Grade) -> Grade:
         score = scores.get((grade.exercise, grade.fingerprint, grade.version), 0)
+        now = 0 if grade.status == "other repair" else grade.earned
         # What is lost because the instructor has refused a repair needs no second decision.
-        now = 0 if grade.status == "other repair" else most_points(grade)
-        return replace(grade, earned=score, status="graded") if now is not None and score > now else grade
+        refused = refused_points(grade) if grade.status == "graded" else 0
+        return replace(grade, earned=score, status="graded") if now is not None and score > now + refused else grade
 
     return {exercise: list(map(restored, grades)) for exercise, grades in attempts.items()}
 

@@ -1,7 +1,7 @@
 """Conversion of grades and changes to and from database rows."""
 
 import json
-from collections.abc import Mapping
+from collections.abc import Callable, Mapping
 from dataclasses import fields, replace
 from typing import Any
 
@@ -13,7 +13,7 @@ from k8scourse.grading.gradebook.rows import Row
 from k8scourse.grading.sanitize import digest, printable
 from k8scourse.grading.scores.final_grades import FinalGrade, GradeOverride, score_text
 from k8scourse.grading.scores.grades import Grade
-from k8scourse.grading.scores.repairs import RepairDecisions, decided_grade, doubted_goals
+from k8scourse.grading.scores.rulings import doubted_goals, undecided_goals
 from k8scourse.upgrades.course_folder import upgraded_result
 
 _ATTEMPT_FIELDS = ("exercise", "version", "points", "earned", "status", "at", "late", "fingerprint", "upload")
@@ -46,13 +46,18 @@ def attempt_from_row(row: Mapping[str, Any], *, is_collected: bool = True) -> Gr
     result = upgraded_result(json.loads(row["result"])) if row["result"] else None
     stored = {key: row[key] for key in _ATTEMPT_FIELDS}
     stored["earned"] = None if row["earned"] is None else as_points(row["earned"])
-    return Grade(variant="", result=result, is_collected=is_collected, **stored)
+    grade = Grade(variant="", result=result, is_collected=is_collected, **stored)
+    if not is_collected and grade.status == "other repair" and not undecided_goals(grade):
+        remedy = "restore the file, or set the points"
+        return replace(grade, notebook="an earlier upload", reason=f"it has to be graded again; {remedy}")
+    return grade
 
 
-def decided_attempt_row(row: Row, repairs: RepairDecisions) -> Row:
-    """Return a `tries` row with the score that the present decisions on repairs give it."""
-    grade = decided_grade(attempt_from_row(row), repairs)
-    return {**row, "earned": grade.earned, "status": grade.status}
+def regraded_row(row: Row, grade_again: Callable[[Grade], Grade]) -> Row:
+    """Return a `tries` row with the result that the present rulings give it."""
+    stored = attempt_from_row(row)
+    grade = grade_again(stored) if stored.result else stored
+    return row if grade == stored else row | attempt_row(row["learner"], grade)
 
 
 def override_row(learner: str, exercise: str, override: GradeOverride) -> Row:

@@ -61,7 +61,8 @@ ATTEMPTS = Table(
 )
 """All graded attempts, keyed by digest. An attempt is an answer in an upload, and has its time.
 
-One with a doubtful repair has its `result` as JSON, so that a decision still applies when the upload is gone.
+One with a doubtful repair has its `result` as JSON. That has the answer, so that it can be graded again after a
+ruling when the upload is gone.
 """
 
 EARLIER_SCORES = Table(

@@ -124,12 +124,28 @@ def _attempt_changes(before: Sequence[Grade], after: Sequence[Grade]) -> Iterato
             yield f"this no longer applies: {previous.reason}"
 
 
+def _ruling_changes(before: Mapping[str, Any], after: Mapping[str, Any]) -> Iterator[str]:
+    earlier = {item.get("id"): item for item in (*before["goals"], *before["notes"]) if item.get("case")}
+    for item in (*after["goals"], *after["notes"]):
+        previous = earlier.get(item.get("id"), {})
+        if not item.get("case") or item.get("is_accepted") == previous.get("is_accepted"):
+            continue
+        what = f'the way to the goal "{item["id"]}"' if "id" in item else "the change"
+        if "is_accepted" in item:
+            yield f"you have {'accepted' if item['is_accepted'] else 'refused'} {what}"
+        elif item["case"] == previous["case"]:
+            yield f"your decision on {what} was removed"
+        else:
+            yield f"your decision on {what} may have been about another answer, so it needs one of its own"
+
+
 def _result_changes(before: Mapping[str, Any], after: Mapping[str, Any]) -> Iterator[str]:
     """Yield the differences between two results for the same answer."""
     if before["simulator"] != after["simulator"]:
         yield f"k8scourse was updated from {before['simulator']} to {after['simulator']}"
     elif before["version"] != after["version"]:
         yield "the task was edited"
+    yield from _ruling_changes(before, after)
     previous_points = {goal["id"]: goal["earned"] for goal in before["goals"]}
     for goal in after["goals"]:
         previous = previous_points.get(goal["id"], 0)

@@ -35,7 +35,6 @@ from k8scourse.grading.reports.similarity import Evaluator, find_similarities
 from k8scourse.grading.sanitize import digest, file_name
 from k8scourse.grading.scores.final_grades import FinalGrades
 from k8scourse.grading.scores.grades import LearnerGrades
-from k8scourse.grading.scores.repairs import RepairDecisions, decided_record
 from k8scourse.host.atomic import atomic_write
 from k8scourse.host.build import build_id
 from k8scourse.tasks.model import Task
@@ -60,12 +59,8 @@ class Outputs:
         object.__setattr__(self, "people", listed)
 
     def raw_scores(self) -> Iterator[LearnerGrades]:
-        """Yield the raw scores of each learner, with the decisions on their repairs."""
-        return (decided_record(record, self._repair_decisions) for record in self.grade_log.read(list(self.people)))
-
-    @cached_property
-    def _repair_decisions(self) -> RepairDecisions:
-        return self.gradebook.repair_decisions()
+        """Yield the raw scores of each learner."""
+        return self.grade_log.read(list(self.people))
 
     def marks(self) -> Iterator[FinalGrades]:
         """Yield each learner's final grades, limited to the exercises of this run, with the comments for groups."""

@@ -12,6 +12,7 @@ from k8scourse.grading.classroom.course import SUBMISSIONS_FOLDER, Assignment
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.gradebook import history
 from k8scourse.grading.gradebook.comments_file import COMMENTS_FILE, read_comments
+from k8scourse.grading.gradebook.repairs_file import REPAIRS_FILE, read_repairs
 from k8scourse.grading.reports.output_folder import RUN_INPUTS
 from k8scourse.grading.sanitize import digest
 from k8scourse.grading.timestamps import format_timestamp
@@ -29,16 +30,18 @@ def current_inputs(folder: Path, assignment: Assignment, roster: Sequence[Learne
     """Return the inputs of an assignment in the course's *folder*, except for what the gradebook has.
 
     Raises:
-        InvalidScenarioFileError: If the file with the comments is invalid.
+        InvalidScenarioFileError: If the file with the comments or the rulings is invalid.
         OSError: If a file cannot be read.
     """
     comments = read_comments(folder / COMMENTS_FILE, assignment.graded_ids)
+    rulings = read_repairs(folder / REPAIRS_FILE)
     downloads = [assignment.submissions, folder / SUBMISSIONS_FOLDER / assignment.name, assignment.worksheet]
     inputs = {
         COURSE_FILE: (folder / COURSE_FILE).read_bytes().hex(),
         "the roster": [[one.id, one.name, one.email, dict(one.more)] for one in roster or ()],
         "the tasks": list(map(_task_inputs, assignment.exercises)),
         "your comments": [[task, one.text, one.learners] for (task, _), one in sorted(comments.items()) if one.text],
+        "your decisions": sorted([*key, *one[:2]] for key, one in rulings.items() if key[0] in assignment.graded_ids),
         "the submissions": [sorted(_file_stamps(path, folder)) for path in downloads if path],
         "k8scourse": build_id(),
     }

@@ -11,7 +11,7 @@ from k8scourse.grading.scores.grades import (
     Grade,
     LearnerGrades,
 )
-from k8scourse.grading.scores.repairs import awaited_goals, undecided_goals
+from k8scourse.grading.scores.rulings import awaited_goals, undecided_goals
 from k8scourse.grading.submissions.discovery import Submission
 from k8scourse.grading.submissions.doubts import SHARED_ID
 

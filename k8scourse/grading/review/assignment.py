@@ -9,6 +9,7 @@ from datetime import datetime
 from pathlib import Path
 from typing import Any, NamedTuple
 
+from k8scourse.checking.rulings import Ruling
 from k8scourse.errors import K8sCourseError
 from k8scourse.grading.audit import GradeAudit, Reasons
 from k8scourse.grading.classroom.course import Assignment
@@ -41,15 +42,7 @@ from k8scourse.grading.reports.similarity import IdenticalLogs
 from k8scourse.grading.sanitize import printable
 from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades, GradeOverride
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
-from k8scourse.grading.scores.repairs import (
-    GoalData,
-    RepairDecision,
-    RepairDecisions,
-    awaited_goals,
-    decided_grade,
-    decided_record,
-    doubted_goals,
-)
+from k8scourse.grading.scores.rulings import GoalData, awaited_goals, doubted_goals
 from k8scourse.grading.submissions.receipts import load_hand_ins
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.tasks.receipt import Check
@@ -164,7 +157,6 @@ class AssignmentReview:
         self.messages = ""
         self._grade_log: GradeLog | None = None
         self._overrides: Overrides = {}
-        self._repairs: RepairDecisions = {}
         self._remembered: dict[str, list[Grade]] = {}
         self._learners_by_case: defaultdict[tuple[str, str], set[str]] = defaultdict(set)
         self._run_attention: Attention = {}
@@ -231,7 +223,6 @@ class AssignmentReview:
     def _compute(self, gradebook: Gradebook, learners: list[str]) -> None:
         written = {final.learner: final.marks for final in gradebook.final_grades(learners)}
         self._overrides = gradebook.overrides()
-        self._repairs = gradebook.repair_decisions()
         self.unwritten = {place for place in self.unwritten if place.learner not in written}
         settings = self.settings
         records = map(self.record, learners)
@@ -252,7 +243,7 @@ class AssignmentReview:
         """Return a learner's raw scores. Raises UnknownAnswerError."""
         if self._grade_log is None or learner not in self.people:
             raise UnknownAnswerError(f"{learner} has not been graded in {self.name}")
-        record = decided_record(next(self._grade_log.read([learner])), self._repairs)
+        record = next(self._grade_log.read([learner]))
         items = self.items
         return replace(record, grades=tuple(grade for grade in record.grades if grade.exercise in items))
 
@@ -265,7 +256,7 @@ class AssignmentReview:
         final = next(mark for mark in self.finals[place.learner].marks if mark.exercise == place.task)
         override = self._overrides.get(place, GradeOverride())
         override = override if override.fingerprint == grade.fingerprint else GradeOverride()
-        remembered = [decided_grade(one, self._repairs) for one in self._remembered.get(place.learner, ())]
+        remembered = self._remembered.get(place.learner, ())
         return Answer(self.people[place.learner], self.items[place.task], record, grade, final, override, remembered)
 
     def attempts(self, place: Place) -> list[GradedVersion]:
@@ -411,17 +402,18 @@ class AssignmentReview:
         write_comments(path, comments)
         self.has_entries |= "text" in fields
 
-    def decide_repair(self, place: Place, author: Author, case: str, *, is_accepted: bool) -> None:
-        """Decide a doubtful repair of the answer at *place*, and all equal ones. Raises K8sCourseError."""
+    def decide_repair(self, place: Place, author: Author, case: str, *, is_accepted: bool, reason: str = "") -> None:
+        """Rule on a case of the answer at *place*, and grade all answers that have it again. Raises K8sCourseError."""
         answer = self.answer(place)
         goal = next((one for one in (*answer.undecided, *doubted_goals(answer.grade)) if one["case"] == case), None)
         if goal is None:
             raise UnknownAnswerError("the answer has changed; read it again")
-        decision = RepairDecision(is_accepted, printable(". ".join(goal["doubts"])))
+        ruling = Ruling(is_accepted, printable(reason), printable(". ".join(goal["doubts"])))
         with closing(self._open_gradebook()) as gradebook:
-            gradebook.decide_repair(place.task, case, decision, author)
-            self._compute(gradebook, self.learners_with(place.task, case))
-            self._note_entry(gradebook, place)
+            gradebook.decide_repair(place.task, case, ruling, author)
+        self.write_grade_files()
+        self.refresh()
+        self.last_saved = place
 
     def change_deduction(self, task: str, author: Author, text: str, new_text: str, points: float) -> None:
         """Change a reusable comment on all answers to a question, or remove it. Raises GradebookError."""

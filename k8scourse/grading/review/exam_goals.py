@@ -2,7 +2,7 @@
 
 from k8scourse.grading.html import Html, element, prose
 from k8scourse.grading.review.assignment import Answer, AssignmentReview
-from k8scourse.grading.scores.repairs import UNFORESEEN, GoalData, doubted_goals
+from k8scourse.grading.scores.rulings import UNFORESEEN, GoalData, doubted_goals
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.tasks.exams.private import PrivateExam
 from k8scourse.tasks.model import Goal, Task

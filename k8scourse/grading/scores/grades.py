@@ -28,8 +28,7 @@ exercise. "other variant": the learner worked with other values than the assigne
 exceeds a limit or uses something that is not simulated, grading failed, or the reference solution misses the same
 hidden goal. "not applied": a saved file would earn more. "unread": the answer may be in a file that was not read.
 "ambiguous": the file contradicts itself. "written": an instructor grades the answer. "other repair": the
-instructor has not decided whether an unforeseen change or an exam's doubtful repair counts, or has refused it while the
-work before Start over earns more.
+instructor has not decided whether an unforeseen change or an exam's doubtful repair counts.
 """
 
 ReasonCode = Literal["", "untouched", "empty text", "unmatched", "shared ID"]
@@ -134,6 +133,8 @@ class LearnerGrades:
     standing: Standing = field(default_factory=Standing)
     foreign_uploads: tuple[str, ...] = ()
     """The uploads whose attempts the gradebook remembers, and that no longer count for this learner."""
+    cases: tuple[tuple[str, str], ...] = ()
+    """The exercise and the case of each ruling on which the grades may depend."""
 
     def attempts(self, current: Grade) -> list[Grade]:
         """Return the attempts at the exercise of one of the `grades`, which comes last."""
@@ -167,6 +168,7 @@ class LearnerGrades:
             "earlier": [grade.to_dict() for grade in self.earlier],
             "standing": self.standing._asdict(),
             **({"foreign_uploads": list(self.foreign_uploads)} if self.foreign_uploads else {}),
+            **({"cases": [list(case) for case in self.cases]} if self.cases else {}),
         }
 
     @classmethod
@@ -179,6 +181,7 @@ class LearnerGrades:
             earlier=tuple(map(_grade, data.get("earlier", ()))),
             standing=Standing(**data.get("standing", {})),
             foreign_uploads=tuple(data.get("foreign_uploads", ())),
+            cases=tuple((exercise, case) for exercise, case in data.get("cases", ())),
         )
 
 

@@ -2,11 +2,11 @@
 
 import pytest
 
+from k8scourse.checking.rulings import Ruling
 from k8scourse.grading.gradebook.comments_file import GroupComment, read_comments, write_comments
 from k8scourse.grading.gradebook.overrides_file import read_overrides, write_overrides
 from k8scourse.grading.gradebook.repairs_file import read_repairs, write_repairs
 from k8scourse.grading.scores.final_grades import GradeOverride
-from k8scourse.grading.scores.repairs import RepairDecision
 
 EDITED = """\
 # Written by `k8scourse gradebook points` and `withdraw`. You can edit entries, but YAML comments are not kept.
@@ -44,7 +44,7 @@ def test_a_comment_stays_with_its_entry_and_outlives_it(tmp_path, encoding: str,
     ("read", "write", "entry"),
     [
         (read_comments, write_comments, GroupComment("Voici\u00a0:\n# می\u200cشود", ("ada",))),
-        (read_repairs, write_repairs, RepairDecision(True, "a # b")),
+        (read_repairs, write_repairs, Ruling(True, "c # d", "a # b")),
     ],
 )
 def test_the_other_files_keep_comments_too(tmp_path, read, write, entry) -> None:
