@@ -1,43 +1,68 @@
 """Runs the Python function of a goal on a test cluster, and turns what happens into a `Failure` or no verdict.
 
-    def has_two_pods(cluster):                      Expected `len(cluster.list('pods')) == 2`,
-        assert len(cluster.list("pods")) == 2  ->   but `len(cluster.list('pods'))` is 1.
-
-Only a failed assertion of the function is a failure. Each run has new globals, and its time limit counts the iterations
-of loops, so the same cluster always gets the same result.
+Check, validation, the grader and the autograder all call `run_check`. Only a failed assertion of the function is a
+failure. Each run has new globals and no access to the computer, and its time limit counts the iterations of loops, so
+the same cluster always gets the same result.
 """
 
-import ast
 import inspect
-import reprlib
 import shlex
 import sys
 import traceback
+from annotationlib import Format
+from collections.abc import Callable, Iterator
+from contextlib import contextmanager
+from contextvars import ContextVar
 from copy import deepcopy
 from dataclasses import dataclass, field, replace
-from functools import lru_cache
-from types import CodeType, FrameType
-from typing import Any, NoReturn, Self
+from functools import partial
+from types import FrameType
+from typing import TYPE_CHECKING, Any, NamedTuple, NoReturn, Self
 
 from k8scourse.api import Cluster
 from k8scourse.checking.answer_cluster import UNKNOWN_RESPONSE, AnswerBackend
+from k8scourse.checking.check_code import AssertionMessage, load_code
+from k8scourse.checking.check_evidence import CommandRun, Evidence, Observation, evidence_of
 from k8scourse.checking.expect_functions import ExpectationError, UndecidedError
+from k8scourse.checking.last_requests import last_requests
 from k8scourse.checking.result import AnswerProblem
 from k8scourse.cluster.load import ClusterLoad
 from k8scourse.errors import K8sCourseError
+from k8scourse.host.sandbox import run_sandboxed
 from k8scourse.kube.kubectl.output import CommandError, Output
 from k8scourse.kube.machinery.unknown import UnknownResultError
 from k8scourse.kube.networking.request_trace import RequestTrace
-from k8scourse.scenario.findings import CommandOutput, FailedAssertion
+from k8scourse.scenario.findings import FailedAssertion
 from k8scourse.scenario.keywords import NotSimulatedError
 from k8scourse.scenario.outcome import Failure
 from k8scourse.simulation.engine import StepLimitError
 from k8scourse.tasks.model import CHECKS_FILE, Goal
 
+if TYPE_CHECKING:
+    from k8scourse.analysis.access.permissions import Permission
+    from k8scourse.analysis.policies.connections import ConnectionCheck
+
 MAX_ITERATIONS = 20_000
 """How often the loops of one check may repeat, all together."""
 
-_VALUE = reprlib.Repr(maxlist=10, maxset=10, maxdict=10, maxlevel=3, maxstring=200, maxother=200)
+
+class FailedCommand(NamedTuple):
+    """A command of a check that has failed, at a line of the file."""
+
+    line: int
+    command: str
+    error: str
+
+
+_failed_commands: ContextVar[list[FailedCommand] | None] = ContextVar("failed_commands", default=None)
+
+
+@contextmanager
+def failed_commands() -> Iterator[list[FailedCommand]]:
+    """Collect the commands that fail in the checks that run meanwhile."""
+    commands: list[FailedCommand] = []
+    with _failed_commands.set(commands):
+        yield commands
 
 
 class UndecidedCheckError(K8sCourseError):
@@ -57,7 +82,7 @@ class _Run:
     """What one call of a function has done. Its clusters and their forks share it."""
 
     backend: AnswerBackend
-    commands: list[tuple[str, CommandOutput]] = field(default_factory=list)
+    observations: list[Observation] = field(default_factory=list)
     obstacle: BaseException | None = None
     """What rules out a verdict, even if the function has caught it."""
     iterations: int = 0
@@ -78,7 +103,7 @@ def run_check(goal: Goal, backend: AnswerBackend) -> list[Failure]:
     run = _Run(backend)
     start = backend.now
     try:
-        _call(goal, run)
+        run_sandboxed(partial(_call, goal, run))
     except KeyboardInterrupt, MemoryError:
         raise
     except BaseException as error:  # noqa: BLE001 (This includes `sys.exit()`.)
@@ -86,19 +111,26 @@ def run_check(goal: Goal, backend: AnswerBackend) -> list[Failure]:
             raise UndecidedCheckError(_problem(goal, run.obstacle or error)) from None
         frames = _frames(error)
         place = " > ".join(f"{frame.f_code.co_name}:{line}" for frame, line in frames)
-        found = FailedAssertion(str(error) or "An assertion of the test has failed.", tuple(run.commands))
-        failure = (isinstance(error, ExpectationError) and error.failure) or Failure("missed", "", 0, "", found)
+        failure = (isinstance(error, ExpectationError) and error.failure) or _failed_assertion(error, run)
         return [replace(failure, place=place, line=frames[-1][1], time=backend.now, elapsed=backend.now - start)]
     if run.obstacle:
         raise UndecidedCheckError(_problem(goal, run.obstacle))
     return []
 
 
+def _failed_assertion(error: BaseException, run: _Run) -> Failure:
+    seen = Evidence()
+    if error.args and isinstance(message := error.args[0], AssertionMessage):
+        seen = evidence_of(message.tested, run.observations, run.backend.cluster)
+    found = FailedAssertion(str(error) or "An assertion of the test has failed.", seen.output, seen.because)
+    return Failure("missed", "", 0, "", found, reason=seen.reason, command=seen.command)
+
+
 def _call(goal: Goal, run: _Run) -> None:
-    names: dict[str, Any] = {"__name__": "checks", "__iterate__": run.count_iteration, "__Operands__": _Operands}
-    exec(_compiled(goal.code), names)  # Only the teacher's code gets here; see `Handout.definition`.
-    function = names[goal.check]
-    variant = [_Variant(deepcopy(goal.variant))] if "variant" in inspect.signature(function).parameters else []
+    function = load_code(goal.code, run.count_iteration)[goal.check]
+    # Annotations stay unevaluated, as in a plain call, because the excerpt lacks the imports that only they use.
+    parameters = inspect.signature(function, annotation_format=Format.STRING).parameters
+    variant = [_Variant(deepcopy(goal.variant))] if "variant" in parameters else []
     result = function(_TestCluster(run), *variant)
     if result is not None:  # Otherwise, `return False` and a function with `yield` would pass.
         raise TypeError(f"{goal.check} must use `assert` and return nothing, but has returned {type(result).__name__}")
@@ -142,7 +174,7 @@ def _problem(goal: Goal, error: BaseException) -> AnswerProblem:
 
 
 class _TestCluster(Cluster):
-    """Records commands, and stops at a result that is not known. The learner's aliases and contexts do not apply."""
+    """Records results, and stops at a result that is not known. The learner's aliases and contexts do not apply."""
 
     def __init__(self, run: _Run) -> None:
         vars(self).update(vars(run.backend.cluster))
@@ -158,24 +190,28 @@ class _TestCluster(Cluster):
 
     def kubectl(self, command: str | list[str], *arguments: Any, check: bool = False, **options: Any) -> Output:
         line = f"kubectl {command if isinstance(command, str) else shlex.join(command)}"
-        return self._recorded(line, super().kubectl(command, *arguments, **options), check=check)
+        return self._recorded(line, partial(super().kubectl, command, *arguments, **options), check=check)
 
     def etcdctl(self, command: str | list[str], *arguments: Any, check: bool = False, **options: Any) -> Output:
         line = f"etcdctl {command if isinstance(command, str) else shlex.join(command)}"
-        return self._recorded(line, super().etcdctl(command, *arguments, **options), check=check)
+        return self._recorded(line, partial(super().etcdctl, command, *arguments, **options), check=check)
 
     def shell(self, script: str, *arguments: Any, **options: Any) -> Output:
-        try:
-            output = super().shell(script, *arguments, **options)
-        except CommandError as error:
-            return self._recorded(script, error.output, check=True)
-        return self._recorded(script, output, check=False)
+        return self._recorded(script, partial(super().shell, script, *arguments, **options), check=False)
 
     def request(self, *arguments: Any, **options: Any) -> RequestTrace:
         trace = super().request(*arguments, **options)
         if trace.is_assumed or trace.unknown:
             self._run.stop(NotSimulatedError(str(trace.unknown or UNKNOWN_RESPONSE)))
-        return trace
+        return self._observed(trace)
+
+    def connect(self, *arguments: Any, **options: Any) -> ConnectionCheck:
+        return self._observed(super().connect(*arguments, **options))
+
+    def can_i(self, *arguments: Any, **options: Any) -> Permission:
+        from k8scourse.views.access import why  # It makes the same decision, and keeps the reason for a denial.
+
+        return self._observed(why(self, *arguments, **options))
 
     def set_metric(self, **entry: Any) -> None:
         self._run.backend.apply_pending_phase()
@@ -192,78 +228,25 @@ class _TestCluster(Cluster):
             *arguments, guard=guard or (self._run.backend.guard if is_original else None), **options
         )
 
-    def _recorded(self, command: str, output: Output, *, check: bool) -> Output:
+    def _observed[T](self, result: T, command: CommandRun | None = None) -> T:
+        is_original = self.view is self._run.backend.cluster.view
+        self._run.observations.append(Observation(result, self.revision if is_original else None, command))
+        return result
+
+    def _recorded(self, command: str, run: Callable[[], Output], *, check: bool) -> Output:
+        earlier = last_requests(self)
+        try:
+            output = run()
+        except CommandError as error:
+            output = error.output
+            check = True
         if output.missing or output.unknown:
             self._run.stop(NotSimulatedError(output.missing or str(output.unknown)))
-        self._run.commands.append((command.strip(), CommandOutput(output.exit_code, output.stdout, output.stderr)))
+        self._observed(output, CommandRun(command.strip(), earlier, last_requests(self)))
+        if (output.failures or not output.ok) and (failed := _failed_commands.get()) is not None:
+            stack = traceback.walk_stack(sys._getframe())
+            line = next(line for frame, line in stack if frame.f_code.co_filename == CHECKS_FILE)
+            failed.append(FailedCommand(line, command.strip(), output.stderr.strip()))
         if check and not output.ok:
             raise CommandError(output)
         return output
-
-
-# Assertions without a message, and loops
-
-
-class _Operands(dict[str, object]):
-    """The values that one assertion has compared, by their source."""
-
-    def note[T](self, source: str, value: T) -> T:
-        self[source] = value
-        return value
-
-    def describe(self, test: str) -> str:
-        values = " and ".join(f"`{source}` is `{_shown(value)}`" for source, value in self.items())
-        return f"Expected `{test}`, but {values}." if values else f"Expected `{test}`."
-
-
-def _shown(value: object) -> str:
-    # The default form has an address, which differs between runs.
-    return type(value).__name__ if " at 0x" in repr(value) else _VALUE.repr(value)
-
-
-class _Instrumentation(ast.NodeTransformer):
-    """Gives a message to each `assert` that has none, and counts the iterations of each loop."""
-
-    def visit_Assert(self, node: ast.Assert) -> list[ast.AST]:
-        source = ast.unparse(node.test)
-        if node.msg is not None:
-            return [self.generic_visit(node)]
-        node.test = _noting(node.test)
-        node.msg = _call_of("__operands__.describe", ast.Constant(source))
-        operands = ast.Assign([ast.Name("__operands__", ast.Store())], _call_of("__Operands__"))
-        return [ast.copy_location(operands, node), self.generic_visit(node)]
-
-    def visit_For(self, node: ast.For | ast.While) -> ast.AST:
-        node.body.insert(0, ast.Expr(_call_of("__iterate__")))
-        return self.generic_visit(node)
-
-    visit_While = visit_For
-
-    def visit_comprehension(self, node: ast.comprehension) -> ast.AST:
-        node.ifs.insert(0, _call_of("__iterate__"))
-        return self.generic_visit(node)
-
-
-def _noting(test: ast.expr) -> ast.expr:
-    match test:
-        case ast.BoolOp(operator, values):
-            return ast.BoolOp(operator, list(map(_noting, values)))
-        case ast.UnaryOp(ast.Not(), operand):
-            return ast.UnaryOp(ast.Not(), _noting(operand))
-        case ast.Compare(left, operators, others):
-            return ast.Compare(_noting(left), operators, list(map(_noting, others)))
-        case ast.Constant():
-            return test
-    return ast.copy_location(_call_of("__operands__.note", ast.Constant(ast.unparse(test)), test), test)
-
-
-def _call_of(function: str, *arguments: ast.expr) -> ast.Call:
-    name, _, method = function.partition(".")
-    owner = ast.Name(name, ast.Load())
-    return ast.Call(ast.Attribute(owner, method, ast.Load()) if method else owner, list(arguments))
-
-
-@lru_cache(maxsize=256)
-def _compiled(code: str) -> CodeType:
-    tree = ast.fix_missing_locations(_Instrumentation().visit(ast.parse(code)))
-    return compile(tree, CHECKS_FILE, "exec", dont_inherit=True, optimize=0)  # `python -O` would drop the assertions.

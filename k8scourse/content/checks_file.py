@@ -10,18 +10,16 @@ leaves out the helpers, the constants and the variables that only that goal uses
 
 import ast
 import symtable
-import sys
 import tokenize
+import warnings
 from collections.abc import Iterator, Mapping
 from io import StringIO
 from typing import Any
 
 from k8scourse.errors import K8sCourseError
 from k8scourse.scenario.diagnostics import suggest
+from k8scourse.tasks.variant_reads import variant_reads
 from k8scourse.tasks.variants import escape_variables
-
-_AVAILABLE_MODULES = sys.stdlib_module_names | {"k8scourse", "yaml"}
-_UNREPEATABLE_MODULES = frozenset({"random", "secrets", "socket", "subprocess", "threading", "time", "uuid"})
 
 
 class ChecksFileError(K8sCourseError):
@@ -37,7 +35,8 @@ class ChecksFile:
 
     def __init__(self, text: str) -> None:
         try:
-            compile(text, "checks.py", "exec", dont_inherit=True)  # Parsing alone accepts a misplaced `return`.
+            with warnings.catch_warnings(action="ignore"):  # `check_problems` reports those that matter.
+                compile(text, "checks.py", "exec", dont_inherit=True)  # Parsing alone accepts a misplaced `return`.
         except SyntaxError as error:
             raise ChecksFileError(error.lineno or 1, f"is not valid Python: {error.msg}") from None
         self._text = _without_comments(text)
@@ -54,12 +53,11 @@ class ChecksFile:
         self._require_check(name)
         statements = self._needed_by(name)
         used = {}
-        for node in (node for statement in statements for node in ast.walk(statement)):
-            _require_usable_import(node)
-            if (variable := _variable_read_by(node)) is not None:
+        for keys, line in variant_reads(ast.Module(statements, [])):
+            for variable in map(str, keys[:1]):
                 if variable not in variables:
                     remedy = suggest(variable, list(variables)) if variables else "add it under `variables`"
-                    raise ChecksFileError(getattr(node, "lineno", 1), f"`{variable}` is not a variable; {remedy}")
+                    raise ChecksFileError(line, f"`{variable}` is not a variable; {remedy}")
                 used[variable] = f"$({variable})"
         return {"code": escape_variables(self._excerpt(statements)), "variant": used}
 
@@ -134,25 +132,3 @@ def _global_names(scope: symtable.SymbolTable) -> Iterator[str]:
             yield symbol.get_name()
     for child in scope.get_children():
         yield from _global_names(child)
-
-
-def _variable_read_by(node: ast.AST) -> str | None:
-    match node:
-        case ast.Subscript(ast.Name("variant"), ast.Constant(str(name))):
-            return name
-        case ast.Call(ast.Attribute(ast.Name("variant"), "get"), [ast.Constant(str(name)), *_]):
-            return name
-    return None
-
-
-def _require_usable_import(node: ast.AST) -> None:
-    if not isinstance(node, ast.Import | ast.ImportFrom):
-        return
-    modules = [alias.name for alias in node.names] if isinstance(node, ast.Import) else [node.module or "."]
-    for module in modules:
-        if module.partition(".")[0] in _UNREPEATABLE_MODULES:
-            remedy = 'use only `cluster`, which has `time`, and waits with `run("30s")`'
-            raise ChecksFileError(node.lineno, f"with `{module}`, an answer could get different results; {remedy}")
-        if module.partition(".")[0] not in _AVAILABLE_MODULES:
-            remedy = "a check can import only the standard library, yaml and k8scourse"
-            raise ChecksFileError(node.lineno, f"learners and the autograder do not have `{module}`; {remedy}")

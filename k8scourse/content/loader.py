@@ -3,7 +3,11 @@
 All errors are reported at once, in the format of scenario files: `FILE:LINE: ID: PATH: problem; expectation`.
 """
 
-__lazy_modules__ = ["k8scourse.content.checks_file"]  # Few tasks need its parsers.
+__lazy_modules__ = [  # Few tasks need these.
+    "k8scourse.content.check_restrictions",
+    "k8scourse.content.checks_file",
+    "k8scourse.upgrades.course_folder",
+]
 
 import os
 import re
@@ -14,6 +18,7 @@ from itertools import product
 from pathlib import Path as FilePath
 from typing import Any, NamedTuple
 
+from k8scourse.content.check_restrictions import check_problems
 from k8scourse.content.checks_file import ChecksFile, ChecksFileError
 from k8scourse.content.folders import OwnCourse, content_dir, content_file, nearest_course, own_course, own_dir
 from k8scourse.content.task_schema import consistency_violations, is_private_exam, key_violations, task_schema
@@ -38,6 +43,7 @@ from k8scourse.tasks.policy import EXAM, POLICIES, current_type, type_problem
 from k8scourse.tasks.shop_stage import ShopStage, StageError
 from k8scourse.tasks.solution import SOLUTION_KEYS, Solution, goal_id, parse_solution
 from k8scourse.tasks.variants import UnknownVariableError
+from k8scourse.upgrades.course_folder import is_assigned
 from k8scourse.upgrades.replaced_tasks import replaced_tasks
 
 EXERCISE_FILE = "exercise.yaml"
@@ -232,6 +238,8 @@ def load_task(path: FilePath, *, strict: bool = False) -> Task:
     task = Task(identity, folder, raw, ScenarioFile(str(path), {}, [], document.positions), solution)
     if any("check" in goal for goal in raw["goals"]):
         task = _with_checks(task, document)
+        if strict:
+            _require_sound_checks(task)
     if strict:
         _raise_violations(path, document, identity, version_violations(task))
     return task
@@ -260,6 +268,20 @@ def _with_checks(task: Task, document: Document) -> Task:
     except ChecksFileError as error:
         raise _invalid(path, error.line, task.id, "", str(error)) from None
     return with_python_checks(task, checks)
+
+
+def _require_sound_checks(task: Task) -> None:
+    """Raise InvalidScenarioFileError for a check that must not be handed out."""
+    goals = task.raw["goals"]
+    errors = {}
+    for number, goal in enumerate(goals, 1):
+        is_handed_out = task.policy.has_notebook and goal_id(goals, number) not in task.withheld_goals
+        variables = {name: task.raw["variables"][name] for name in goal.get("variant", ()) if is_handed_out}
+        for line, text in check_problems(goal.get("code", ""), variables):
+            errors[line, text] = ScenarioDiagnostic(str(task.folder / CHECKS_FILE), line, task.id, "", text)
+    # Learners who already have this version must still get their grades.
+    if errors and not is_assigned(nearest_course(task.folder), task.id, task.version):
+        _raise_if_invalid(list(errors.values()))
 
 
 def _place_violations(path: FilePath, task_type: str) -> Iterator[Violation]:

@@ -129,10 +129,13 @@ class CommandOutput:
 
 @dataclass(frozen=True, slots=True)
 class FailedAssertion:
-    """The message of an assertion in a goal's Python function, and each command that the function ran before it."""
+    """The message of an assertion in a goal's Python function, and what the simulator says about what it tested."""
 
     message: str
-    commands: tuple[tuple[str, CommandOutput], ...] = ()
+    output: CommandOutput | None = None
+    """The result of the command that it tested."""
+    because: str = ""
+    """Why the connection, the request or the permission that it tested has its result."""
 
     def __str__(self) -> str:
         return self.message

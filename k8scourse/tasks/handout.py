@@ -1,5 +1,6 @@
 """The part of an exercise that a learner receives: one variant's task, starting state and public goals."""
 
+import ast
 import hashlib
 import json
 import re
@@ -13,6 +14,7 @@ from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.tasks.model import Task
 from k8scourse.tasks.policy import POLICIES, current_type
 from k8scourse.tasks.solution import goal_id
+from k8scourse.tasks.variant_reads import only_read, variant_reads
 from k8scourse.tasks.variants import SELF_STUDY, Variant
 from k8scourse.upgrades.assignments import upgraded_handout
 
@@ -80,14 +82,19 @@ def serialize_handout(task: Task, variant: Variant, tolerated: Sequence[str] | N
     """Return one line of JSON with everything that a learner may see of a variant."""
     definition = task.definition(variant)
     goals = _with_placeholders(definition["goals"], task.withheld_goals)
-    # An installation that knows no Python goals would otherwise let them pass.
-    goals = [{**goal, "withheld": True} if "code" in goal else goal for goal in goals]
+    goals = [_public_check(goal) if "code" in goal else goal for goal in goals]
     public: dict[str, Any] = {"id": task.id, "version": task.version, "variant": variant_id(variant.seed)}
     public |= {key: definition[key] for key in _PUBLIC_KEYS if key in definition}
     public["rules"] = {**definition.get("rules", {}), "penalty": task.penalty}
     if tolerated is not None:
         public[TOLERATED] = tolerated
     return json.dumps({**public, "goals": goals}, separators=(",", ":"))
+
+
+def _public_check(goal: Mapping[str, Any]) -> dict[str, Any]:
+    paths = [read.keys for read in variant_reads(ast.parse(goal["code"]))]
+    # Without `withheld`, an installation that knows no Python goals would let them pass.
+    return {**goal, "variant": only_read(goal["variant"], paths), "withheld": True}
 
 
 def _with_placeholders(goals: Sequence[Mapping[str, Any]], ids: Container[str]) -> list[Mapping[str, Any]]:

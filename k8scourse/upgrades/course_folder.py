@@ -105,3 +105,9 @@ def earlier_secret(text: str) -> str:
 def with_present_header(text: str) -> str:
     """Return a file such as `overrides.yaml` with the present wording of the header that releases up to 0.8.0 wrote."""
     return text.replace(" You can edit entries, but YAML comments are not kept.", " You can edit this file.")
+
+
+def is_assigned(course: Path | None, task_id: str, version: str) -> bool:
+    """Return whether a course has handed out a version of a task, which an earlier release may have accepted."""
+    records = course.glob(f"records/{task_id}*.json") if course else ()
+    return any(f'"version": "{version}"'.encode() in record.read_bytes() for record in records)

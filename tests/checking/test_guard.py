@@ -5,7 +5,7 @@ from pathlib import Path
 import pytest
 
 from k8scourse.checking.locations import MAX_ERROR_LENGTH, MAX_NOTES
-from k8scourse.grading.execution.sandbox import run_sandboxed
+from k8scourse.host.sandbox import run_sandboxed
 from k8scourse.tasks.model import Task
 from tests.support.checking.exercises import grade, make_exercise
 from tests.support.checking.rules import with_all_limits

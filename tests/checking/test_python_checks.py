@@ -56,7 +56,7 @@ def test_a_failure_says_what_the_check_saw(tmp_path: Path, body: str, found: str
     assert found in result.goals[0].found
 
 
-def test_a_failure_has_its_place_and_its_commands(tmp_path: Path) -> None:
+def test_a_failure_has_its_place_and_its_command(tmp_path: Path) -> None:
     source = (
         "def check(cluster):\n    helper(cluster)\ndef helper(cluster):\n    assert cluster.kubectl('get pod a').ok"
     )
@@ -68,7 +68,73 @@ def test_a_failure_has_its_place_and_its_commands(tmp_path: Path) -> None:
     [failure] = attempt.runner.failures.values()
     assert failure.place == "check:2 > helper:4"
     assert isinstance(failure.found, FailedAssertion)
-    assert [(line, output.exit_code) for line, output in failure.found.commands] == [("kubectl get pod a", 1)]
+    assert failure.command == "kubectl get pod a"
+    assert failure.found.output and failure.found.output.exit_code == 1
+
+
+PREPARATION = """cluster.kubectl('run stranger --image=busybox -- sleep 3600')
+cluster.kubectl('create rolebinding kim --clusterrole=view --user=kim')
+cluster.kubectl('expose deployment web --port=80 --target-port=81')
+cluster.run('30s')
+"""
+DENY = """cluster.apply({
+    'apiVersion': 'networking.k8s.io/v1', 'kind': 'NetworkPolicy', 'metadata': {'name': 'closed'},
+    'spec': {'podSelector': {}},
+})
+"""
+
+
+@pytest.mark.parametrize(
+    ("body", "evidence"),
+    [
+        ("assert not cluster.connect('stranger', 'deployment/web', 80), 'Wrong.'", "for ingress"),
+        (f"{DENY}assert cluster.connect('stranger', 'deployment/web', 80).allowed, 'Wrong.'", "closed"),
+        ("assert not cluster.can_i('get', 'pods', user='kim'), 'Wrong.'", "RoleBinding default/kim"),
+        (
+            "assert all(cluster.can_i(verb, 'pods', user='kim') for verb in ('get', 'delete', 'list')), 'Wrong.'",
+            "delete",
+        ),
+        (
+            "page = cluster.request('stranger', 'http://web')\ncluster.kubectl('get ns')\nassert page.code, 'Wrong.'",
+            "81",
+        ),
+        (
+            "text = cluster.kubectl('get svc').stdout\ncluster.kubectl('get ns')\nassert 'db' in text, 'Wrong.'",
+            "get svc",
+        ),
+        ("assert cluster.kubectl('get ns').ok and cluster.kubectl('get pod a').ok, 'Wrong.'", "NotFound"),
+        ("assert cluster.kubectl('exec stranger -- wget -qO- web').ok, 'Wrong.'", "81"),
+        ("assert not cluster.list('pods'), 'Wrong.'", ""),
+        ("assert all([cluster.can_i(verb, 'pods', user='kim') for verb in ('delete', 'get')]), 'Wrong.'", ""),
+    ],
+)
+def test_the_evidence_is_what_the_assertion_tested(tmp_path: Path, body: str, evidence: str) -> None:
+    task = python_task(tmp_path, checks(PREPARATION + body))
+    [goal] = check_answer(task, task.variant("ada"), {"": SOLUTION}, diagnoses=True).goals
+    assert goal.diagnosis and goal.diagnosis.observed == "Wrong."
+    shown = " ".join([*goal.diagnosis.reasons, *goal.diagnosis.steps, goal.diagnosis.command, goal.diagnosis.output])
+    assert evidence in shown if evidence else not shown.strip()
+    assert not any(word in shown for word in ("created", "exposed", "kubectl run", "get ns"))
+
+
+@pytest.mark.parametrize(
+    "expression",
+    [
+        "{name for name in NAMES}",
+        "set(NAMES)",
+        "frozenset(NAMES) | {'a'}",
+        "dict.fromkeys(NAMES).keys() - {'z'}",
+        "set().union(NAMES)",
+    ],
+)
+def test_a_set_has_the_same_order_in_every_process(tmp_path: Path, expression: str) -> None:
+    body = f"NAMES = 'hgfedcba'\nnames = {expression}\nassert ''.join(names) == 'abcdefgh' and set(names).pop() == 'a'"
+    assert result_of(tmp_path, body).complete
+
+
+def test_an_annotation_needs_no_import(tmp_path: Path) -> None:
+    task = python_task(tmp_path, "def check(cluster: Cluster) -> None | Never: ...")
+    assert check_answer(task, task.variant("ada"), {"": SOLUTION}).complete
 
 
 @pytest.mark.parametrize(
@@ -78,6 +144,7 @@ def test_a_failure_has_its_place_and_its_commands(tmp_path: Path) -> None:
         ("cluster.get('pod', 'PRIVATE')", "ApiError"),
         ("cluster.kubectl('get pod a', check=True)", "CommandError"),
         ("raise SystemExit", "SystemExit"),
+        ("import io\nio.FileIO('PRIVATE', 'w')", "PermissionError"),
         ("return False", "return nothing"),
         ("yield", "return nothing"),
         ("check(cluster)", "RecursionError"),

@@ -1,12 +1,17 @@
 """Each goal gets only the part of checks.py that it needs."""
 
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
 
+from k8scourse.checking.checker import check_answer
+from k8scourse.content.loader import load_task
+from k8scourse.grading.classroom.assigned import write_record
+from k8scourse.grading.classroom.roster import Learner
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError
-from k8scourse.tasks.handout import serialize_handout
-from tests.support.python_goals import python_task
+from k8scourse.tasks.handout import parse_handout, serialize_handout
+from tests.support.python_goals import SOLUTION, TASK, python_task
 
 CHECKS = '''
 """SECRET docstring"""
@@ -79,8 +84,22 @@ def test_the_version_changes_with_the_code_that_runs(tmp_path: Path, old: str, n
         ("A, B = 1, 2\ndef check(cluster): ...", "assignment to one name"),
         ("A = 1\nA = 2\ndef check(cluster): ...", "2: .*a second time"),
         ("from json import *\ndef check(cluster): ...", "import of names"),
-        ("import pytest\ndef check(cluster): pytest.fail()", "do not have `pytest`"),
+        ("import pytest\ndef check(cluster): pytest.fail()", "with `pytest`.*can import"),
         ("def check(cluster):\n    import time", "2: .*different results"),
+        ("from pathlib import Path\ndef check(cluster): Path()", "1: .*different results"),
+        ("from urllib import request\ndef check(cluster): request", "1: .*`urllib.request`"),
+        ("def check(cluster):\n    open('a.yaml')", "2: .*`open`"),
+        ("def check(cluster):\n    assert hash('a') % 2", "2: .*`hash`"),
+        ("import datetime as dt\ndef check(cluster):\n    dt.date.today()", "3: .*real time"),
+        ("def check(cluster):\n    assert (False, 'No.')", "2: .*tuple never fails"),
+        ("def check(cluster):\n    assert (pod for pod in [])", "2: .*generator never fails"),
+        ("def check(cluster):\n    assert cluster.kubectl('get pod a'), 'No.'", "2: .*add `.ok`"),
+        ("def check(cluster):\n    [*words for words in ['a']]", "2: .*(Python 3.15|not valid Python)"),
+        ("def check(cluster):\n    {**labels for labels in [{}]}", "2: .*(Python 3.15|not valid Python)"),
+        ("lazy import json\ndef check(cluster): json", "1: .*(Python 3.15|not valid Python)"),
+        ("def check(cluster):\n    frozendict()", "2: .*Python 3.15"),
+        ("import re\ndef check(cluster):\n    re.prefixmatch('a', 'a')", "3: .*Python 3.15"),
+        ("import json\ndef check(cluster):\n    json.loads('[]', array_hook=tuple)", "3: .*Python 3.15"),
         ("def check(cluster, variant):\n    variant['port']", "2: .*`port` is not a variable"),
     ],
 )
@@ -93,3 +112,59 @@ def test_a_visible_check_cannot_call_a_hidden_one(tmp_path: Path) -> None:
     checks = "def strict(cluster): ...\ndef check(cluster): strict(cluster)"
     with pytest.raises(InvalidScenarioFileError, match="learners would get it"):
         python_task(tmp_path, checks, {"check": "check"}, {"check": "strict", "hidden": True})
+
+
+FAULTS = {
+    "fault": [{"name": name, "app": {"name": "web", "fix": "SECRET"}, "fix": "SECRET"} for name in "ab"],
+    "pair": [["web", "SECRET"]],
+    "pools": {"shuffle": [{"name": "web", "fix": "SECRET"}] * 2},
+}
+
+
+@pytest.mark.parametrize(
+    "read",
+    [
+        "variant['fault']['app']['name']",
+        "variant.get('fault').get('app')['name']",
+        "variant['pair'][0]",
+        "variant['pools'][1]['name']",
+        "name_in(variant)",
+        "name_in(variant=variant)",
+    ],
+)
+def test_a_handout_has_only_the_fields_that_a_visible_check_reads(tmp_path: Path, read: str) -> None:
+    helper = "def name_in(variant): return variant['fault']['app']['name']"
+    task = python_task(tmp_path, f"{helper}\ndef check(cluster, variant): assert {read} == 'web'", variables=FAULTS)
+    text = serialize_handout(task, task.variant("ada"))
+    assert "SECRET" not in text
+    handout = replace(parse_handout(text), is_trusted=True)
+    assert check_answer(handout, handout.variant("ada"), {"": SOLUTION}).complete
+
+
+@pytest.mark.parametrize(
+    "read",
+    [
+        "fault = variant['fault']",
+        "variant['fault']['app']",
+        "variant['fault'][cluster.name]",
+        "list(variant['pools'])",
+        "variant['pools'][-1]['name']",
+        "str(variant), variant['fault']['name']",
+    ],
+)
+def test_only_a_hidden_check_may_take_all_fields_of_a_variable(tmp_path: Path, read: str) -> None:
+    checks = f"def check(cluster, variant):\n    {read}"
+    with pytest.raises(InvalidScenarioFileError, match=r"checks\.py:2: .*read each field by its name"):
+        python_task(tmp_path, checks, variables=FAULTS)
+    assert python_task(tmp_path, checks, {"check": "check", "hidden": True}, variables=FAULTS).checks
+
+
+def test_a_version_that_learners_already_have_still_loads(tmp_path: Path) -> None:
+    checks = "import os\ndef check(cluster): assert os.sep"
+    with pytest.raises(InvalidScenarioFileError):
+        python_task(tmp_path, checks)
+    (tmp_path / "course.yaml").write_text("title: Test")
+    write_record(load_task(tmp_path / "exercises" / TASK), tmp_path, [Learner("ada")], "0" * 32)
+    assert python_task(tmp_path, checks).checks
+    with pytest.raises(InvalidScenarioFileError):
+        python_task(tmp_path, checks.replace("sep", "name"))

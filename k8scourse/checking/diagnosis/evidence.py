@@ -52,7 +52,7 @@ def evidence(case: Case, *, is_own_mistake: bool = False) -> Diagnosis:
         return Diagnosis(observed=cause)
     seen = replace(
         seen,
-        reasons=reason_lines(case, is_own_mistake=is_own_mistake),
+        reasons=reason_lines(case, is_own_mistake=is_own_mistake) or _asserted(case, is_own_mistake=is_own_mistake),
         cause=cause,
         steps=tuple(step for step in _steps(case) if not case.gives_away(step)),
     )
@@ -61,6 +61,14 @@ def evidence(case: Case, *, is_own_mistake: bool = False) -> Diagnosis:
     if _may_find_fault(case, case.failure) and not is_own_mistake:
         return seen
     return _with_rule_in_file(case, _with_listing(case, case.failure, seen))
+
+
+def _asserted(case: Case, *, is_own_mistake: bool) -> tuple[str, ...]:
+    """Return the simulator's explanation of the result that a Python check has tested."""
+    found = case.failure and case.failure.found
+    if not (isinstance(found, FailedAssertion) and found.because) or (case.hides_faults and not is_own_mistake):
+        return ()
+    return () if case.gives_away(found.because) else (found.because,)
 
 
 # The first sentence
@@ -206,8 +214,8 @@ def shown_by(case: Case, failure: Failure) -> tuple[str, str]:
     """
     found = failure.found
     command = found.command if isinstance(found, ActionResponse) else failure.command
-    if isinstance(found, FailedAssertion) and found.commands:
-        command, found = found.commands[-1]
+    if isinstance(found, FailedAssertion):
+        found = found.output
     if isinstance(found, ActionResponse | CommandOutput) and command:
         return "" if "\n" in command.strip() else command.strip(), _printed(found)
     if failure.about and not command:
@@ -235,8 +243,6 @@ def _printed(output: ActionResponse | CommandOutput) -> str:
 def _steps(case: Case) -> list[str]:
     """Return what the test has done before it failed: its captions, or else its commands and waits."""
     failure = case.failure
-    if failure and isinstance(failure.found, FailedAssertion):
-        return [f"The test ran {code(command)}." for command, _ in failure.found.commands[:-1]][-_MAX_STEPS:]
     captions = []
     actions = []
     for step in case.goal.do:

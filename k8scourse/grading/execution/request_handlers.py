@@ -19,12 +19,12 @@ from k8scourse.checking.starting_state import BrokenTaskError
 from k8scourse.content.loader import find_task, load_task, task_path
 from k8scourse.errors import K8sCourseError
 from k8scourse.grading.execution.cache import SqliteResultCache
-from k8scourse.grading.execution.sandbox import run_sandboxed
 from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest
 from k8scourse.grading.lecture.mistakes import mistakes_of
 from k8scourse.grading.submissions.attempt_logs import read_attempt, with_saved_files
 from k8scourse.grading.submissions.discovery import read_file
 from k8scourse.grading.submissions.notebooks import UnreadableNotebookError, read_notebook
+from k8scourse.host.sandbox import run_sandboxed
 from k8scourse.tasks.assignment_file import read_manifest
 from k8scourse.tasks.earlier_versions import at_version, with_python_checks
 from k8scourse.tasks.model import Task

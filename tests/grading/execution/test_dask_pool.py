@@ -11,10 +11,10 @@ from distributed import get_worker
 from k8scourse.grading.execution.batch import entries_of, grade_class
 from k8scourse.grading.execution.dask_pool import LOCAL, DaskPool
 from k8scourse.grading.execution.grade_log import GradeLog
-from k8scourse.grading.execution.sandbox import run_sandboxed
 from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest
 from k8scourse.grading.execution.workers import WorkerClosedError
 from k8scourse.grading.submissions.discovery import find_submissions
+from k8scourse.host.sandbox import run_sandboxed
 from tests.support.grading.classes import place, solved, write
 from tests.support.grading.in_process import HereWorkers, grader
 

@@ -19,15 +19,15 @@ import pytest
 from k8scourse.content.loader import EXERCISE_FILE, exercise_ids, find_task, load_solution
 from k8scourse.grading.execution import request_handlers as judging
 from k8scourse.grading.execution.dask_pool import LOCAL, DaskPool
-from k8scourse.grading.execution.sandbox import run_sandboxed
 from k8scourse.grading.execution.worker_requests import Reply, WorkerRequest, make_check_request
 from k8scourse.grading.execution.workers import Worker
+from k8scourse.host.sandbox import run_sandboxed
 from k8scourse.publishing.data_files import data_files
 from k8scourse.tasks.answer_cells import as_answers
 from k8scourse.tasks.model import DEFAULT_MAX_STEPS
 from k8scourse.tasks.variants import SELF_STUDY
 
-ROOT = Path(__file__).resolve().parents[3]
+ROOT = Path(__file__).resolve().parents[2]
 PACKAGE = ROOT / "k8scourse"
 OPERATIONS = {
     "read": Path.read_bytes,
@@ -98,9 +98,7 @@ def test_imports_work_without_exposing_the_import_path(secret: Path, monkeypatch
 def test_a_module_that_grades_while_it_is_imported_is_sandboxed(
     tmp_path: Path, monkeypatch: pytest.MonkeyPatch
 ) -> None:
-    script = (
-        b"from k8scourse.grading.execution.sandbox import run_sandboxed\nrun_sandboxed(lambda: open(__file__).close())"
-    )
+    script = b"from k8scourse.host.sandbox import run_sandboxed\nrun_sandboxed(lambda: open(__file__).close())"
     (tmp_path / "grades_on_import.py").write_bytes(script)
     monkeypatch.syspath_prepend(tmp_path)
     with pytest.raises(PermissionError):

@@ -18,7 +18,7 @@ from importlib.util import find_spec
 from pathlib import Path
 from typing import Any
 
-_PACKAGE = Path(__file__).resolve().parents[2]
+_PACKAGE = Path(__file__).resolve().parents[1]
 _READABLE_FOLDERS = ("analysis", "cluster", "kube", "scenario", "shop", "views", "widgets")
 """The subpackages with the data of the simulator and its pictures. Others have solutions and the faults of exams."""
 
