@@ -22,6 +22,15 @@ from jupyter_client.provisioning.local_provisioner import LocalProvisioner
 _NAME = "k8scourse-warm"
 _MAX_FORK_SECONDS = 45
 """This includes the start of the warm process. Jupyter gives a kernel 60 seconds."""
+_START = """
+import sys
+sys.path[:] = filter(None, sys.path)
+from k8scourse.kernels.warm_process import main
+main(*map(int, sys.argv[1:]))
+"""
+"""Keeps the server's folder from replacing a module. So would -P, but every kernel would inherit that flag."""
+_START_UP_VARIABLES = ("PYTHON", "LANG", "LC_", "TZ")
+"""The prefixes of the variables that an interpreter reads only when it starts."""
 
 
 def use_warm_kernels(owner: Any = None) -> None:
@@ -47,19 +56,25 @@ class WarmProcess:
         self._start()
 
     def _start(self) -> None:
+        self._environment = dict(os.environ)
         self._channel, other_end = socket.socketpair()
         self._channel.settimeout(_MAX_FORK_SECONDS)
         with other_end:
             descriptors = other_end.fileno(), self._lifeline
-            # With -P, no file in the server's folder can take the place of a module.
-            command = [sys.executable, "-P", "-m", "k8scourse.kernels.warm_process", *map(str, descriptors)]
+            command = [sys.executable, "-c", _START, *map(str, descriptors)]
             self._process = subprocess.Popen(
                 command, stdin=subprocess.DEVNULL, pass_fds=descriptors, start_new_session=True
             )
 
     def fork(self, arguments: Sequence[str], cwd: str, env: Mapping[str, str]) -> psutil.Process | None:
-        """Return a new kernel. If the warm process has ended or hangs, return None, and replace it for the next one."""
-        request = json.dumps({"arguments": list(arguments), "cwd": cwd, "env": dict(env)})
+        """Return a new kernel, or None if a fork would differ from an ordinary one.
+
+        If the warm process has ended or hangs, also return None, and replace it for the next kernel.
+        """
+        if _start_up_variables(env) != _start_up_variables(self._environment):
+            return None
+        unset = [name for name in self._environment if name not in env]
+        request = json.dumps({"arguments": list(arguments), "cwd": cwd, "env": dict(env), "unset": unset})
         with self._lock:
             with suppress(OSError, ValueError, psutil.NoSuchProcess), self._channel.makefile("rb") as responses:
                 self._channel.sendall(f"{request}\n".encode())
@@ -69,6 +84,10 @@ class WarmProcess:
             self._process.wait()
             self._start()
             return None
+
+
+def _start_up_variables(env: Mapping[str, str]) -> dict[str, str]:
+    return {name: value for name, value in env.items() if name.startswith(_START_UP_VARIABLES)}
 
 
 @cache

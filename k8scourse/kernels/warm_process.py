@@ -1,7 +1,4 @@
-"""Imports what every lesson needs, and then forks a kernel for each line of JSON that the provisioner sends.
-
-Its arguments are two file descriptors: the socket for the requests, and a pipe that is closed when the server ends.
-"""
+"""Imports what every lesson needs, and then forks a kernel for each line of JSON that the provisioner sends."""
 
 import gc
 import json
@@ -15,6 +12,7 @@ from importlib import import_module, invalidate_caches
 from pathlib import Path
 from typing import Any
 
+import ipykernel_launcher
 import ipywidgets
 from ipykernel.kernelapp import IPKernelApp
 
@@ -42,8 +40,12 @@ kubectl get all
 """What they load would otherwise be loaded by each kernel, in its own memory."""
 
 
-def main(channel: socket.socket, lifeline: int) -> None:
-    """Serve requests until the server ends, or an update has made the imported code stale."""
+def main(connection: int, lifeline: int) -> None:
+    """Serve requests until the server ends, or an update has made the imported code stale.
+
+    The arguments are file descriptors: the socket for the requests, and a pipe that is closed when the server ends.
+    """
+    channel = socket.socket(fileno=connection)
     gc.disable()
     _load()
     gc.collect()
@@ -91,9 +93,10 @@ def _run_kernel(request: dict[str, Any], lifeline: int) -> None:
     os.set_inheritable(lifeline, False)
     threading.Thread(target=_end_with_server, args=(lifeline,), daemon=True).start()
     os.chdir(request["cwd"])
-    os.environ.clear()
+    for name in request["unset"]:  # The variables that imports have set must stay.
+        os.environ.pop(name, None)
     os.environ.update(request["env"])
-    sys.argv[1:] = request["arguments"]
+    sys.argv[:] = [ipykernel_launcher.__file__, *request["arguments"]]
     invalidate_caches()
     # With process 1 as its parent, a kernel watches none, and so outlives the warm process.
     app = IPKernelApp.instance(parent_handle=1)
@@ -105,7 +108,3 @@ def _run_kernel(request: dict[str, Any], lifeline: int) -> None:
 def _end_with_server(lifeline: int) -> None:
     os.read(lifeline, 1)
     os._exit(1)
-
-
-if __name__ == "__main__":
-    main(socket.socket(fileno=int(sys.argv[1])), int(sys.argv[2]))

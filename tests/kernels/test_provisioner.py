@@ -20,13 +20,45 @@ from tools.browser.lab import TOKEN, Lab, serving
 pytestmark = [pytest.mark.slow, pytest.mark.skipif(not CAN_FORK, reason="kernels are forked only on Linux")]
 
 IS_WARM = "'k8scourse.api' in __import__('sys').modules"
+ORDINARY = {
+    "argv": [sys.executable, "-m", "ipykernel_launcher", "-f", "{connection_file}"],
+    "display_name": "Ordinary",
+    "language": "python",
+    "env": {"JPY_ORDINARY": "1"},  # A kernel with variables of its own is never forked.
+}
+PROBE_SET_UP = """
+import asyncio, gc, locale, logging, multiprocessing, resource, signal, subprocess, time, warnings
+import beside, package.inner
+open("written_later.py", "w").write("VALUE = 3")
+import written_later
+with multiprocessing.Pool(1) as pool:
+    from_child = pool.apply(beside.value)
+"""
+PROBES = (
+    "beside.value(), package.inner.VALUE, written_later.VALUE, from_child",
+    "sys.path",
+    "sys.flags, sys._xoptions, sys.warnoptions, sys.dont_write_bytecode",
+    "sys.executable, sys.prefix, sys.argv[:2], __name__",
+    "sorted(item for item in os.environ.items() if not item[0].startswith('JPY_'))",
+    "os.getcwd(), os.umask(os.umask(0o22)), os.getpgid(0) == os.getpid()",
+    "sys.getfilesystemencoding(), locale.setlocale(locale.LC_ALL), time.tzname, sys.stdout.encoding",
+    "sys.getrecursionlimit(), sys.getswitchinterval(), sys.get_int_max_str_digits()",
+    "gc.isenabled(), gc.get_threshold(), resource.getrlimit(resource.RLIMIT_NOFILE)",
+    "[signal.getsignal(number) for number in (signal.SIGCHLD, signal.SIGTERM, signal.SIGPIPE)]",
+    "logging.root.level, logging.root.handlers, type(asyncio.get_running_loop())",
+    "subprocess.run('cat; exit 3', shell=True).returncode",
+    "get_ipython().getoutput(sys.executable + ' -c \"import beside; print(beside.value())\"')",
+)
 
 
 @contextmanager
 def server(folder: Path) -> Iterator[Lab]:
-    for name in ("work/a", "work/b", "site"):
+    for name in ("work/a", "work/b", "site", "kernels/ordinary"):
         (folder / name).mkdir(parents=True)
     (folder / "site/sitecustomize.py").write_text("VERSION = 1")
+    (folder / "kernels/ordinary/kernel.json").write_text(json.dumps(ORDINARY))
+    for place in (folder, folder / "work"):
+        (place / "webencodings.py").write_text("raise SystemExit")  # The warm process imports a module of this name.
     places = {name: str(folder) for name in ("JUPYTER_CONFIG_DIR", "JUPYTER_DATA_DIR", "JUPYTER_RUNTIME_DIR")}
     environment = {**os.environ, **lab_environment(), **places, "IPYTHONDIR": str(folder / "ipython")}
     environment["PYTHONPATH"] = str(folder / "site")
@@ -47,10 +79,9 @@ def post(lab: Lab, path: str, content: object = None) -> str:
 
 
 class Kernel:
-    def __init__(self, lab: Lab, notebook: str) -> None:
-        self.id = json.loads(post(lab, "sessions", {"path": notebook, "name": notebook, "type": "notebook"}))["kernel"][
-            "id"
-        ]
+    def __init__(self, lab: Lab, notebook: str, name: str = "python3") -> None:
+        session = {"path": notebook, "name": notebook, "type": "notebook", "kernel": {"name": name}}
+        self.id = json.loads(post(lab, "sessions", session))["kernel"]["id"]
         self.file = lab.work.parent / f"kernel-{self.id}.json"
         eventually(self.file.exists)
 
@@ -95,6 +126,20 @@ def test_each_kernel_has_its_own_folder_environment_and_state(lab: Lab) -> None:
     assert len({kernel.value("__import__('random').random()") for kernel in (one, other)}) == 2
     assert one.value("__import__('subprocess').run('exit 3', shell=True).returncode") == "3"
     assert "jupyter.widget.control" in one.value("list(__import__('comm').get_comm_manager().targets)")
+
+
+def test_a_forked_kernel_answers_every_probe_as_an_ordinary_one_does(lab: Lab) -> None:
+    (lab.work / "b/package").mkdir()
+    (lab.work / "b/package/inner.py").write_text("VALUE = 2")
+    (lab.work / "b/beside.py").write_text("def value(): return 1")
+    forked, ordinary = Kernel(lab, "b/forked.ipynb"), Kernel(lab, "b/ordinary.ipynb", "ordinary")
+    assert [kernel.value(IS_WARM, PROBE_SET_UP) for kernel in (forked, ordinary)] == ["True", "False"]
+    assert forked.value(PROBES[0]) == "(1, 2, 3, 1)"
+    assert {probe: forked.value(probe) for probe in PROBES} == {probe: ordinary.value(probe) for probe in PROBES}
+
+
+def test_a_file_in_the_servers_folder_replaces_no_module_of_the_warm_process(lab: Lab) -> None:
+    assert "site-packages" in Kernel(lab, "top.ipynb").value("sys.modules['webencodings'].__file__")
 
 
 def test_a_kernel_is_interrupted_restarted_and_replaced_when_it_dies(lab: Lab) -> None:
