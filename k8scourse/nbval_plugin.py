@@ -38,6 +38,12 @@ def pytest_addoption(parser: pytest.Parser) -> None:
     parser.addoption(_TASK_TEST, action="store_true", help=text)
 
 
+def pytest_configure(config: pytest.Config) -> None:
+    """With `-n`, keep a notebook's cells together. By default, xdist would spread them over several kernels."""
+    if config.getoption("dist", None) == "load":
+        config.option.dist = "loadscope"
+
+
 @pytest.hookimpl(hookwrapper=True)  # The newer form would stop the notebook tests of anyone with pytest 7.0.
 def pytest_collect_file(file_path: Path, parent: pytest.Collector) -> Generator[None, Any]:
     """Replace nbval's collector of an exercise's notebook, and add one for each task's file."""

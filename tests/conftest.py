@@ -1,4 +1,4 @@
-"""Shared configuration: property tests use the same examples in every run."""
+"""The settings of our tests. Property tests use the same examples in every run."""
 
 import atexit
 import gc
@@ -32,13 +32,37 @@ settings.load_profile("tests")
 # Thousands of tests and their modules live to the end: the cycle collector need not walk over them again and again.
 gc.set_threshold(500_000)
 MAX_NEW_OBJECTS = 10_000
+TIMEOUT_SECONDS = 180
+"""For one test. The slowest takes a quarter of it on an idle machine."""
+MARKERS = (
+    "fast: `pytest` and `make test` run it, although the rest of its file is slow",
+    "slow: left to `.ci/run`, like every test in tests/browser",
+    "long: left to `make release-check`",
+)
+WARNING_FILTERS = (
+    "error",  # This includes the warning about a misspelled marker.
+    "ignore:'asyncio.iscoroutinefunction' is deprecated:DeprecationWarning:kr8s.*",  # on Python 3.14
+    "ignore:It looks like `register_random`",  # Hypothesis cannot see references from objects that we have frozen.
+)
 
 
+@pytest.hookimpl(tryfirst=True)
 def pytest_configure(config: pytest.Config) -> None:
-    """Run all tests of the files that the command line names, unless it also chooses markers."""
+    """Apply our settings, and choose the fast tier unless the command line names markers or only files.
+
+    In pyproject.toml, the settings would also reach users who run pytest in their clone.
+    """
+    config.option.importmode = "importlib"
+    if config.option.timeout is None:
+        config.option.timeout = TIMEOUT_SECONDS
+    for marker in MARKERS:
+        config.addinivalue_line("markers", marker)
+    for warning_filter in WARNING_FILTERS:
+        config.addinivalue_line("filterwarnings", warning_filter)
+    names_markers = config.option.markexpr or "-m" in config.invocation_params.args
     names_only_files = all(Path(argument.partition("::")[0]).is_file() for argument in config.args)
-    if names_only_files and config.option.markexpr in config.getini("addopts"):
-        config.option.markexpr = ""
+    if not (names_markers or names_only_files):
+        config.option.markexpr = "fast or not (slow or long)"
 
 
 def pytest_collection_finish() -> None:

@@ -47,6 +47,11 @@ def test_the_documented_command_runs_every_solution_and_notebook() -> None:
     assert run.stdout.count("::points") == len(list((ROOT / folder).rglob("*.ipynb")))
 
 
+def test_in_parallel_the_cells_of_an_exercise_share_a_kernel() -> None:
+    run = run_pytest("--nbval", "-n", "2", "-rA", "exercises/taints/taint-effects")
+    assert outcomes(run)["taint-effects.ipynb::points"] == "PASSED" and not failed(run)
+
+
 def test_pytest_fails_for_a_broken_solution_answer_or_cell(tmp_path: Path) -> None:
     exercises = create_own_course(tmp_path) / "exercises"
     edit(tmp_path / TASK_FILE, f"solution: {SOLUTION}", f"solution: {SOLUTION}80")

@@ -67,7 +67,7 @@ def test_nbval_accepts_the_solutions_and_catches_the_mistakes(tmp_path):
             sources += [source, f"assert not Comparison({name!r}, {name}).passed, {belief!r}", page.solutions[name]]
         notebook = nbformat.v4.new_notebook(cells=list(map(nbformat.v4.new_code_cell, sources)))
         nbformat.write(notebook, tmp_path / f"{page.topic}.ipynb")
-    options = ["-p", "tests.support.notebooks.forked_kernels", "--nbval-lax", "-q", str(tmp_path)]
+    options = ["-p", "tests.support.notebooks.forked_kernels", "--nbval-lax", "--nbval-current-env", str(tmp_path)]
     run = subprocess.run(
         [sys.executable, "-m", "pytest", *options], cwd=ROOT, capture_output=True, text=True, check=False
     )

@@ -45,7 +45,10 @@ _PYTHON = sys.executable
 _PYTEST = (_PYTHON, "-m", "pytest", "-q")
 # Browsers and kernels often wait. Work that never waits gets a lower priority, and fills their gaps.
 _NICE = ("nice", "-n", "5")
-_NBVAL = ("-p", "tests.support.notebooks.forked_kernels", "--nbval")
+_NBVAL = (
+    *("-p", "tests.support.notebooks.forked_kernels", "--nbval", "--nbval-current-env"),
+    *("-W", "error", "--timeout=180", "--ignore=notebooks/files"),
+)
 
 
 @dataclass(frozen=True)
