@@ -19,7 +19,7 @@ export PATH := $(CURDIR)/build/clients/bin:$(PATH)
 PLAIN_PACKAGES := $(addprefix k8scourse/,analysis authoring checking content course grading publishing tasks views widgets)
 BENCHMARKS := waits growth status what_if decisions tasks "opening lab" "lessons lab" "nbgrader 30"
 
-.PHONY: help lab dev check test ci release-check lessons lite lint types messages format figures pictures lock wheel book docs transfer slips parity bench clean
+.PHONY: help lab dev check test ci release-check lessons lite lint types messages format figures pictures lock wheel dist book docs transfer slips parity bench clean
 
 help:
 	@echo "make lab         open the course in JupyterLab"
@@ -35,6 +35,7 @@ help:
 	@echo "make figures     render the diagrams from their Graphviz sources (needs Node.js)"
 	@echo "make pictures    take the screenshots for the README, the widget gallery and the lessons"
 	@echo "make wheel       build the wheel, which installs without Node.js, in dist"
+	@echo "make dist        build the sdist for a release, and the wheel from it"
 	@echo "make lite        build the static site, with the book and the guides, in dist/lite"
 	@echo "make book        build the course as a book in dist/book"
 	@echo "make docs        build the book, and the guides in dist/docs"
@@ -104,8 +105,11 @@ lock:
 wheel: dev
 	@$(RUN) -m uv build --wheel --build-constraint constraints.txt --out-dir dist
 
+dist: dev
+	@$(RUN) -m uv build --build-constraint constraints.txt --out-dir dist
+
 lite:
-	@$(START) --install grading,lite,docs
+	@$(START) --install lite,docs
 	@$(VENV)/bin/python -m tools.build.static_site
 
 book:

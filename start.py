@@ -29,13 +29,12 @@ WHEEL = WHEELS[max(WHEELS)] if WHEELS else None
 """A folder from `k8scourse course build` has the built package. An update that is unpacked over it adds another."""
 PROJECT = "package/pyproject.toml" if WHEEL else "pyproject.toml"
 LOCK = "package/constraints.txt" if WHEEL else "constraints.txt"
-EXTRAS = ["notebook"] if WHEEL else ["notebook", "grading"]
 MARKER = ".k8scourse-venv"
 """Marks an environment as ours. It gets a fingerprint only after the environment has been seen to work."""
 
 VENV_ENTRIES = ("bin", "etc", "include", "lib", "lib64", "share", "Scripts", "pyvenv.cfg", ".gitignore", ".lock")
 OLDEST_RELEASES = {"Windows": (), "macOS": (13, 5), "glibc": (2, 28)}
-TRIAL_IMPORTS = {"notebook": "jupyterlab.labapp, ipykernel.kernelapp, anywidget", "grading": "k8scourse.cli.grade"}
+TRIAL_IMPORTS = "k8scourse.api, k8scourse.cli.grade, re2, jupyterlab.labapp, ipykernel.kernelapp, anywidget"
 MAX_WINDOWS_VENV_LENGTH = 100
 """Windows allows 259 characters in a path, and JupyterLab's longest file adds 156 to that of the environment."""
 RETRY = "Correct the error above, and run this command again."
@@ -276,8 +275,7 @@ def install(venv: Path, extras: list[str]) -> None:
     marker = {"identity": identity(venv), "extras": " ".join(extras)}
     write_marker(venv, marker)  # If only the build fails, the next run keeps the packages.
     install_course(venv, installer, keep_build_tools="test" in extras)
-    imports = "".join(f", {modules}" for extra, modules in TRIAL_IMPORTS.items() if extra in extras)
-    if not succeeds(python_of(venv), "-I", "-c", f"import k8scourse.api, re2{imports}"):
+    if not succeeds(python_of(venv), "-I", "-c", f"import {TRIAL_IMPORTS}"):
         write_marker(venv, {})
         raise SetupError(f"The packages were installed, but Python cannot load them. {RETRY}")
     write_marker(venv, {**marker, "fingerprint": fingerprint(venv, extras)})
@@ -298,7 +296,7 @@ def main(arguments: list[str] | None = None) -> int:
     """Run the command line and return the exit code."""
     parser = argparse.ArgumentParser(description=__doc__, allow_abbrev=False)
     parser.add_argument("--venv", type=Path, default=ROOT / ".venv", help="the environment (default: .venv)")
-    parser.add_argument("--install", metavar="EXTRAS", help="only install, with these extras from pyproject.toml")
+    parser.add_argument("--install", metavar="EXTRAS", nargs="?", const="", help="only install, with any named extras")
     parser.add_argument("--remove", action="store_true", help="remove the environment")
     options, lab_options = parser.parse_known_args(arguments)
     venv = options.venv.absolute()
@@ -306,7 +304,7 @@ def main(arguments: list[str] | None = None) -> int:
         if options.remove:
             remove(venv)
             return 0
-        install(venv, options.install.split(",") if options.install else EXTRAS)
+        install(venv, options.install.split(",") if options.install else [])
     except OSError as error:
         print(f"{error}\nk8scourse: The environment could not be written. {RETRY}", file=sys.stderr)
         return 1
@@ -315,7 +313,7 @@ def main(arguments: list[str] | None = None) -> int:
         return 1
     except KeyboardInterrupt:
         return 130
-    if options.install:
+    if options.install is not None:
         return 0
     command = [python_of(venv), "-m", "k8scourse", "lab", *lab_options]
     if os.name == "posix":  # Replacing this process means that ending it also ends the server.

@@ -1,4 +1,4 @@
-# A version tag runs the tests, and then publishes the wheel, the site and the experiments' file.
+# A version tag runs the tests, and then publishes the package, the site and the experiments' file.
 # docs/hosting.md has the owner's checklist.
 name: Release
 
@@ -45,14 +45,37 @@ jobs:
       - uses: actions/setup-python@v7
         with:
           python-version: "3.15"
-      - run: make wheel
-      - run: .venv/bin/python -m pytest tests/packaging/test_wheel.py
+      - run: make dist
+        env: # The page on PyPI links to this tag's files.
+          K8SCOURSE_REPOSITORY: ${{ github.repository }}
+          K8SCOURSE_TAG: ${{ github.ref_name }}
+      - run: .venv/bin/python -m pytest tests/packaging/test_wheel.py tests/packaging/test_package_index.py
+      - uses: actions/upload-artifact@v7
+        with:
+          name: package
+          path: dist/k8scourse-*
+          overwrite: true
       - name: Attach the wheel to the release
         env:
           GH_TOKEN: ${{ github.token }}
         run: |
           gh release view "$GITHUB_REF_NAME" || gh release create "$GITHUB_REF_NAME" --verify-tag --notes "See CHANGELOG.md."
           gh release upload "$GITHUB_REF_NAME" dist/k8scourse-*.whl --clobber
+
+  # This job runs none of the project's code, because it alone may publish.
+  pypi:
+    needs: wheel
+    if: vars.PUBLISH_TO_PYPI == 'true' && !contains(github.ref_name, '-') # PyPI takes each version only once.
+    runs-on: ubuntu-24.04
+    permissions:
+      id-token: write
+    environment: pypi
+    steps:
+      - uses: actions/download-artifact@v8
+        with:
+          name: package
+          path: dist
+      - uses: pypa/gh-action-pypi-publish@release/v1
 
   site:
     needs: wheel

@@ -31,10 +31,15 @@ from k8scourse.grading.classroom.lesson_tasks import PROJECT
 from k8scourse.grading.gradebook.overrides_file import read_overrides
 from k8scourse.grading.gradebook.repairs_file import REPAIRS_FILE, read_repairs
 from k8scourse.host.atomic import atomic_write_binary
+from k8scourse.host.installation import requirements
 from k8scourse.host.output import OutputFolder, check_replaceable
 from k8scourse.tasks.model import Task
 
 PACKAGE = "lib"
+_LIBRARIES = frozenset(
+    ("google-re2", "gotpl", "graphviz", "jsonschema", "markdown-it-py", "purejq", "pyyaml", "tzdata", "webencodings")
+)
+"""The dependencies that an autograder installs. The others serve JupyterLab and the instructor's commands."""
 _ZIP_COMMENT = b"Created by k8scourse course autograder"
 _ZIP_UNIX = 3
 """The code for Unix file attributes in a zip entry."""
@@ -192,30 +197,28 @@ def _needed_folder(task: Task) -> tuple[Path, str]:
     return task.folder.parent, task.folder.parent.name  # A milestone needs the rest of its project.
 
 
-def _requirements(project: str = "k8scourse") -> list[str]:
-    """Return the dependencies of an installed project, excluding extras. A Python check also needs jsonschema."""
-    listed = metadata.requires(project) or ()
-    for_checks = [item.partition(";")[0] for item in listed if project == "k8scourse" and item.startswith("jsonschema")]
-    return [*(item for item in listed if "extra ==" not in item), *for_checks[:1]]
+def _requirements() -> list[str]:
+    """Return the libraries that grading needs, with the versions that k8scourse accepts."""
+    return [line for line in requirements() if _project_names([line]) <= _LIBRARIES]
 
 
 def _needed_projects() -> set[str]:
-    """Return k8scourse and all that pip installs with it, including the dependencies of its dependencies."""
+    """Return all that pip installs for an autograder, including the dependencies of its dependencies."""
     needed: set[str] = set()
-    pending = {"k8scourse"}
+    pending = set(_LIBRARIES)
     while pending:
         project = pending.pop()
         needed.add(project)
         with suppress(metadata.PackageNotFoundError):  # It is required only on another platform.
-            pending |= _project_names(_requirements(project)) - needed
+            pending |= _project_names(requirements(project)) - needed
     return needed
 
 
 def _optional_modules() -> list[str]:
-    """Return the installed modules that only the extras of k8scourse require."""
+    """Return the installed modules that k8scourse requires only outside an autograder."""
     optional = _project_names(metadata.requires("k8scourse") or ()) - _needed_projects()
     return [module for module, names in metadata.packages_distributions().items() if _project_names(names) & optional]
 
 
-def _project_names(requirements: Iterable[str]) -> set[str]:
-    return {re.split(r"[^\w.-]", requirement)[0].lower().replace("_", "-") for requirement in requirements}
+def _project_names(lines: Iterable[str]) -> set[str]:
+    return {re.split(r"[^\w.-]", line)[0].lower().replace("_", "-") for line in lines}

@@ -19,7 +19,7 @@ from k8scourse.cli.subparsers import group_help
 from k8scourse.content.folders import ContentNotFoundError
 from k8scourse.host.build import build_id
 from k8scourse.host.encoding import EncodingError
-from k8scourse.host.installation import install_hint
+from k8scourse.host.installation import REINSTALL, install_hint
 from k8scourse.kube.machinery.manifest_error import ManifestError
 from k8scourse.kube.machinery.status import ApiError
 
@@ -33,20 +33,18 @@ class Subcommand(NamedTuple):
     module: str
     """The module that defines `add_parser(subparsers)`, which sets `run_command(arguments) -> exit code`."""
     help: str
-    extra: str
-    """The package extra that provides the subcommand's dependencies."""
 
 
 COMMANDS: Mapping[str, Subcommand] = {
-    "lab": Subcommand("k8scourse.cli.lab", "open the course in JupyterLab", "notebook"),
-    "course": Subcommand("k8scourse.cli.course", "create a course, assign and grade", "grading"),
-    "task": Subcommand("k8scourse.cli.task", "draft, validate, try and list tasks", "grading"),
-    "gradebook": Subcommand("k8scourse.cli.gradebook", "override, release and audit grades", "grading"),
-    "work": Subcommand("k8scourse.cli.work", "open, hand in, download, restore or replay work", "notebook"),
-    "progress": Subcommand("k8scourse.cli.progress", "show your progress in the course", "notebook"),
-    "scenario": Subcommand("k8scourse.cli.scenario", "run or check scenarios", "grading"),
-    "serve": Subcommand("k8scourse.cli.serve", "serve a simulated cluster to kubectl and other clients", "server"),
-    "shell": Subcommand("k8scourse.cli.shell", "open a shell on a simulated cluster", "notebook"),
+    "lab": Subcommand("k8scourse.cli.lab", "open the course in JupyterLab"),
+    "course": Subcommand("k8scourse.cli.course", "create a course, assign and grade"),
+    "task": Subcommand("k8scourse.cli.task", "draft, validate, try and list tasks"),
+    "gradebook": Subcommand("k8scourse.cli.gradebook", "override, release and audit grades"),
+    "work": Subcommand("k8scourse.cli.work", "open, hand in, download, restore or replay work"),
+    "progress": Subcommand("k8scourse.cli.progress", "show your progress in the course"),
+    "scenario": Subcommand("k8scourse.cli.scenario", "run or check scenarios"),
+    "serve": Subcommand("k8scourse.cli.serve", "serve a simulated cluster to kubectl and other clients"),
+    "shell": Subcommand("k8scourse.cli.shell", "open a shell on a simulated cluster"),
 }
 
 _ROLES = {
@@ -74,7 +72,7 @@ def main(arguments: Sequence[str] | None = None) -> int:
     try:
         return _run(words)
     except ModuleNotFoundError as error:
-        return _fail(_missing_module_message(words[0], COMMANDS[words[0]], error))
+        return _fail(_missing_module_message(words[0], error))
     except KeyboardInterrupt:
         print(file=sys.stderr)
         return INTERRUPTED
@@ -126,8 +124,8 @@ def _parse(parser: argparse.ArgumentParser, words: list[str]) -> argparse.Namesp
     return parsed
 
 
-def _missing_module_message(name: str, command: Subcommand, error: ModuleNotFoundError) -> str:
+def _missing_module_message(name: str, error: ModuleNotFoundError) -> str:
     if (error.name or "").startswith("k8scourse"):
         return f"{name} is not part of this installation ({error.name} is missing)"
-    extra = OPTION_EXTRAS.get(error.name or "", command.extra)
-    return f"{name} needs {error.name}; {install_hint(extra)}"
+    extra = OPTION_EXTRAS.get(error.name or "")
+    return f"{name} needs {error.name}; {install_hint(extra) if extra else REINSTALL}"

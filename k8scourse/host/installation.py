@@ -1,26 +1,27 @@
-"""Installation hints for error messages."""
+"""What k8scourse requires, and how a user gets a package that is missing."""
 
-import json
-from urllib.parse import unquote
+REINSTALL = "this installation is incomplete, so install k8scourse again"
+"""The remedy if a package is missing that every installation should have."""
+
+
+def requirements(project: str = "k8scourse", extra: str | None = None) -> list[str]:
+    """Return what an installed project always requires or, with *extra*, what that extra adds.
+
+    Raises:
+        PackageNotFoundError: If the project is not installed.
+    """
+    from importlib.metadata import requires  # Importing it would slow down every command.
+
+    listed = requires(project) or ()
+    if extra is None:
+        return [line for line in listed if "extra ==" not in line]
+    return [line.partition(";")[0] for line in listed if line.endswith(f"extra == '{extra}'")]
 
 
 def install_hint(extra: str) -> str:
-    """Explain how to install optional dependencies.
+    """Return an instruction to install the packages of an extra, to append to an error message.
 
-    The project is not published on a package index, so the command names a folder or a wheel. Installing by name would
-    run the code of whoever registers that name.
-
-    Args:
-        extra: The name of an extra in pyproject.toml.
-
-    Returns:
-        An instruction to append to an error message.
+    It names the packages themselves, so that it works wherever k8scourse has come from.
     """
-    from importlib.metadata import distributions  # Importing it would slow down every command.
-
-    for distribution in distributions(name="k8scourse"):
-        origin = json.loads(distribution.read_text("direct_url.json") or "{}").get("url", "")
-        if origin.endswith(".whl"):
-            wheel = unquote(origin.rpartition("/")[2])
-            return f'in the folder with the wheel, run: pip install --only-binary :all: "./{wheel}[{extra}]"'
-    return f'in your clone of k8scourse, run: pip install ".[{extra}]"'
+    packages = " ".join(f'"{requirement}"' for requirement in requirements(extra=extra))
+    return f"run: pip install {packages}"

@@ -8,7 +8,7 @@ from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING, Any
 
 from k8scourse.errors import K8sCourseError
-from k8scourse.host.installation import install_hint
+from k8scourse.host.installation import REINSTALL
 from k8scourse.kube.addons.addon import names as addon_names
 from k8scourse.kube.machinery.timestamps import parse_time
 from k8scourse.scenario import schema_messages
@@ -91,9 +91,7 @@ def validator(rules: Schema) -> Draft202012Validator:
         from jsonschema import Draft202012Validator, FormatChecker
         from referencing import Registry, Resource
     except ImportError as error:
-        raise MissingJsonschemaError(
-            f"reading scenarios needs the package jsonschema; {install_hint('grading')}"
-        ) from error
+        raise MissingJsonschemaError(f"reading scenarios needs the package jsonschema; {REINSTALL}") from error
     formats = FormatChecker(formats=())
     formats.checks("date-time", raises=ValueError)(_is_timestamp)
     grammar = Resource[Any].from_contents(schema())

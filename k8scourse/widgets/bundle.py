@@ -32,8 +32,8 @@ def missing_bundle_note() -> str:
     if _source_hash():
         return ""
     return (
-        f"This widget is not interactive, because its JavaScript is not built in {_FOLDER}. In a clone of the "
-        "repository, run `make dev` or `python -m tools.build.bundle`, and restart the kernel."
+        f"This widget is not interactive, because its JavaScript is not built in {_FOLDER}. "
+        "Install k8scourse again without setting K8SCOURSE_NO_JS, and restart the kernel."
     )
 
 

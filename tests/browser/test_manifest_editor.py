@@ -250,8 +250,8 @@ def test_without_the_bundle_the_manifest_can_be_read(lab: Lab, page: Page) -> No
     switched_off, missing = (page.locator(".jp-CodeCell .jp-OutputArea").nth(index) for index in (2, 5))
     for output in (switched_off, missing):
         expect(output.locator("code")).to_contain_text("name: gpu-pod")
-    expect(missing).to_contain_text("make dev")
-    expect(switched_off).not_to_contain_text("make dev")
+    expect(missing).to_contain_text("Install k8scourse again")
+    expect(switched_off).not_to_contain_text("Install k8scourse again")
 
 
 def test_closing_the_widget_leaves_nothing_behind(editor: Editor) -> None:

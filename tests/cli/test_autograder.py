@@ -73,6 +73,7 @@ def test_the_folder_judges_a_submission_by_itself(course: Course) -> None:
     assert (results["score"], [test["status"] for test in results["tests"]]) == (3, ["passed", "passed"])
     needed = (SOURCE / "requirements.txt").read_text("utf-8")
     assert "yaml" in needed.lower() and "extra" not in needed
+    assert len(needed.splitlines()) == 9 and "jupyterlab" not in needed
     assert subprocess.run(["bash", "-n", SOURCE / "setup.sh"], check=False).returncode == 0
 
 

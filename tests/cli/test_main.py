@@ -80,11 +80,11 @@ def test_a_subcommand_gets_its_arguments_and_returns_the_exit_code(stub_course: 
         (not_found("pods", "web"), 'pods "web" not found'),
         (
             ModuleNotFoundError("", name="sqlalchemy"),
-            'course needs sqlalchemy; in your clone of k8scourse, run: pip install ".[grading]"',
+            "course needs sqlalchemy; this installation is incomplete, so install k8scourse again",
         ),
         (
             ModuleNotFoundError("", name="distributed"),
-            'course needs distributed; in your clone of k8scourse, run: pip install ".[dask]"',
+            'course needs distributed; run: pip install "distributed>=2025.1"',
         ),
         (
             ModuleNotFoundError("", name="k8scourse.grading"),

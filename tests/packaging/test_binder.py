@@ -6,7 +6,6 @@ import subprocess
 import tomllib
 from pathlib import Path
 
-import pytest
 from packaging.requirements import Requirement
 
 ROOT = Path(__file__).parent.parent.parent
@@ -55,14 +54,10 @@ def test_no_requirement_is_a_local_file_so_that_the_layer_is_built_before_the_re
     assert not re.search(r"^\s*(-|\.|.*://)", re.sub("#.*|--hash=.*", "", text), re.MULTILINE)
 
 
-@pytest.mark.parametrize("extra", ["", "notebook", "server"])
-def test_what_the_project_asks_for_is_there_in_a_version_that_it_allows(extra: str) -> None:
-    wanted = project()["optional-dependencies"][extra] if extra else project()["dependencies"]  # type: ignore[index]
+def test_what_the_project_asks_for_is_there_in_a_version_that_it_allows() -> None:
     pins = {one.name.lower(): str(one.specifier).removeprefix("==") for one in requirements()}
-    for text in wanted:  # type: ignore[attr-defined]
+    for text in project()["dependencies"]:  # type: ignore[attr-defined]
         requirement = Requirement(text)
-        if requirement.name == "k8scourse":  # another extra of ours
-            continue
         assert pins[requirement.name.lower()] in requirement.specifier, text
 
 

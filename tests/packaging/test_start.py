@@ -85,7 +85,7 @@ def test_npm_gets_the_certificate_and_the_proxy_of_pip(tmp_path, monkeypatch):
 
 
 def test_an_extra_includes_the_extras_that_it_names():
-    assert set(start.requirements([])) < set(start.requirements(["server"])) < set(start.requirements(["lite"]))
+    assert set(start.requirements([])) < set(start.requirements(["dask"])) < set(start.requirements(["test"]))
     assert not [package for package in start.requirements(["test"]) if package.startswith("k8scourse")]
 
 

@@ -37,8 +37,10 @@ print(json.dumps({
     "heavy": [name for name in ("IPython", "ipywidgets", "jupyterlab") if name in sys.modules],
 }))
 """
-CORE = "analysis cluster kube.kubectl kube.helm kube.shell kube.terminal session views"
-LEARNER = "tasks checking content course authoring widgets kube.http_server"
+PACKAGES = (
+    "analysis cluster kube.kubectl kube.helm kube.shell kube.terminal session views"
+    " tasks checking content course authoring widgets kube.http_server grading.classroom grading.lms"
+)
 IMPORT_ALL = """
 import importlib, pkgutil, sys
 for name in sys.argv[1:]:
@@ -61,13 +63,19 @@ def wheel(tmp_path_factory: pytest.TempPathFactory) -> Path:
     return next(folder.glob("k8scourse-*.whl"))
 
 
+def create_environment(folder: Path, *requirements: str | Path) -> Path:
+    """Install the locked versions into a new environment, and return its Python."""
+    run(sys.executable, "-m", "venv", "--without-pip", folder, cwd=folder.parent)
+    python = folder / "bin" / "python"
+    pip = (sys.executable, "-m", "uv", "pip", "install", "--python", python, "--constraints", ROOT / start.LOCK)
+    run(*pip, *requirements, cwd=folder)
+    return python
+
+
 @pytest.fixture(scope="module")
 def installed(wheel: Path) -> dict[str, object]:
-    folder = wheel.parent
-    run(sys.executable, "-m", "venv", "--without-pip", folder / "env", cwd=folder)
-    python = folder / "env" / "bin" / "python"
-    run(sys.executable, "-m", "pip", "--python", python, "install", "--quiet", "--no-compile", wheel, cwd=folder)
-    return json.loads(run(python, "-c", PROBE, cwd=folder))
+    python = create_environment(wheel.parent / "env", wheel)
+    return json.loads(run(python, "-c", PROBE, cwd=wheel.parent))
 
 
 def test_chapters_are_inside_the_package(installed: dict[str, object]) -> None:
@@ -109,35 +117,18 @@ def test_field_help_is_inside(installed: dict[str, object]) -> None:
     assert "NoSchedule" in str(installed["help"])
 
 
-@pytest.mark.usefixtures("installed")
-def test_a_missing_extra_is_installed_from_the_same_wheel(wheel: Path) -> None:
-    command = [wheel.parent / "env/bin/k8scourse", "lab"]
-    done = subprocess.run(command, cwd=wheel.parent, capture_output=True, text=True, check=False)
-    assert f"{wheel.name}[notebook]" in done.stderr
-
-
-def test_the_core_needs_no_jupyter(installed: dict[str, object]) -> None:
+def test_the_core_imports_no_jupyter(installed: dict[str, object]) -> None:
     assert installed["heavy"] == []
 
 
 @pytest.mark.parametrize(
-    ("extra", "options", "packages"),
-    [
-        ("", [], CORE),
-        ("[notebook]", [], LEARNER),
-        ("", ["--no-deps", "--requirements", ROOT / "binder" / "requirements.txt"], LEARNER),
-        ("[grading]", [], "grading.classroom grading.lms"),
-    ],
-    ids=["core", "notebook", "Binder", "grading"],
+    ("extras", "options"),
+    [("[notebook,grading]", []), ("", ["--no-deps", "--requirements", ROOT / "binder" / "requirements.txt"])],
+    ids=["named extras", "Binder"],
 )
-def test_each_installation_has_what_it_imports(
-    wheel: Path, tmp_path: Path, extra: str, options: list, packages: str
-) -> None:
-    run(sys.executable, "-m", "venv", "--without-pip", tmp_path, cwd=tmp_path)
-    python = tmp_path / "bin" / "python"
-    pip = (sys.executable, "-m", "uv", "pip", "install", "--python", python, "--constraints", ROOT / start.LOCK)
-    run(*pip, *options, f"{wheel}{extra}", cwd=tmp_path)
-    run(python, "-c", IMPORT_ALL, *packages.split(), cwd=tmp_path)
+def test_each_installation_has_what_it_imports(wheel: Path, tmp_path: Path, extras: str, options: list) -> None:
+    python = create_environment(tmp_path, *options, f"{wheel}{extras}")
+    run(python, "-c", IMPORT_ALL, *PACKAGES.split(), cwd=tmp_path)
 
 
 def install(wheel: Path, folder: Path) -> Path:

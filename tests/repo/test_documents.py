@@ -69,11 +69,11 @@ def test_the_check_in_the_readme_tells_a_right_answer_from_a_wrong_one():
 
 
 def test_the_counterexample_in_the_readme_is_the_real_one():
-    [session] = fences((ROOT / "README.md").read_text(encoding="utf-8"), "pycon")
-    *statements, last_line = re.findall(r"^(?:>>>|\.\.\.) (.*)", session, re.MULTILINE)
+    readme = (ROOT / "README.md").read_text(encoding="utf-8")
+    *statements, last_line = fences(readme, "python")[2].splitlines()
     names = {}
     exec("\n".join(statements), names)  # our own file
-    assert session.endswith(f"{last_line}\n{eval(last_line, names)!r}\n")
+    assert fences(readme, "text") == [f"{eval(last_line, names)!r}\n"]
 
 
 def test_the_failing_check_that_explains_our_words_shows_the_real_output(tmp_path: Path) -> None:

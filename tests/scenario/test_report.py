@@ -144,4 +144,4 @@ def test_the_grammar_needs_jsonschema_and_says_how_to_get_it(execute, monkeypatc
     monkeypatch.setitem(sys.modules, "jsonschema", None)
     code, _, _ = execute("run")
     assert code == 2
-    assert 'pip install ".[grading]"' in capsys.readouterr().err
+    assert "install k8scourse again" in capsys.readouterr().err

@@ -48,7 +48,7 @@ def install_hub(venv: Path, checkout: Path = ROOT) -> None:
     """Create an environment with a hub, its proxy, nbgitpuller and the course in *checkout*."""
     uv = [sys.executable, "-m", "uv", "--quiet"]
     subprocess.run([*uv, "venv", "--clear", "--python", sys.executable, venv], check=True)
-    packages = [f"{checkout}[notebook]", "jupyterhub", "nbgitpuller", "--reinstall-package=k8scourse"]
+    packages = [str(checkout), "jupyterhub", "nbgitpuller", "--reinstall-package=k8scourse"]
     subprocess.run([*uv, "pip", "install", "--python", venv, *packages], check=True)
     _, npm = find_node()
     subprocess.run([*npm, "install", "--ignore-scripts", "--prefix", venv, "configurable-http-proxy@5"], check=True)

@@ -41,7 +41,7 @@ def install(prefix: Path) -> None:
     (python / "DLLs/_wmi.pyd").unlink()  # Wine 8 cannot answer its queries, and `platform` works without it.
     packages = python / "Lib/site-packages"
     platform = ["--python-platform=x86_64-pc-windows-msvc", f"--python-version={PYTHON_VERSION}"]
-    course = ["--constraints=constraints.txt", "--reinstall-package=k8scourse", ".[notebook,grading]"]
+    course = ["--constraints=constraints.txt", "--reinstall-package=k8scourse", "."]
     uv = [sys.executable, "-m", "uv", "pip", "install", "--quiet"]
     subprocess.run([*uv, "--target", packages, *platform, *course], cwd=ROOT, check=True)
     for data in ("etc", "share"):

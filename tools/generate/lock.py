@@ -34,7 +34,7 @@ def write(file: str, *options: str) -> None:
 
 def missing_wheels() -> Iterator[str]:
     """Yield uv's error for each platform and Python that start.py accepts, but that lacks a locked wheel."""
-    needed = ("--extra=notebook", "--extra=grading", "--group=build", f"--constraints={start.LOCK}")
+    needed = ("--group=build", f"--constraints={start.LOCK}")
     for platform, computer in PLATFORMS:
         release = ".".join(map(str, computer.release))
         environment = {**os.environ, "MACOSX_DEPLOYMENT_TARGET": release}
@@ -51,7 +51,7 @@ def main() -> int:
     write(start.LOCK, *everything, "--universal", "--python-version=3.14", *sys.argv[1:])
     python = (ROOT / "binder/runtime.txt").read_text("ascii").strip().removeprefix("python-")
     binder = ("--python-platform=x86_64-manylinux_2_35", f"--python-version={python}")
-    write("binder/requirements.txt", "--extra=notebook", "--group=binder", f"--constraints={start.LOCK}", *binder)
+    write("binder/requirements.txt", "--group=binder", f"--constraints={start.LOCK}", *binder)
     errors = list(missing_wheels())
     if errors:
         remedy = "Give these platforms an older version in `constraint-dependencies` in pyproject.toml."

@@ -29,7 +29,7 @@ from k8scourse.course.working_folder.location import WORK_FOLDER
 from k8scourse.course.working_folder.opening import open_working_folder
 from k8scourse.host.atomic import atomic_write
 from k8scourse.host.build import build_id
-from k8scourse.host.installation import install_hint
+from k8scourse.host.installation import REINSTALL
 from k8scourse.upgrades.work import upgrade_working_folder
 
 FIRST_PAGE = f"notebooks/{START_PAGE}"
@@ -64,7 +64,7 @@ def open_lab(
     if JupyterLab cannot start.
     """
     if importlib.util.find_spec("jupyterlab") is None:
-        print(f"k8scourse: JupyterLab is not installed; {install_hint('notebook')}", file=sys.stderr)
+        print(f"k8scourse: JupyterLab is not installed; {REINSTALL}", file=sys.stderr)
         return 1
     for line in sync_work_folder(folder):
         print(line)
