@@ -19,14 +19,15 @@ export PATH := $(CURDIR)/build/clients/bin:$(PATH)
 PLAIN_PACKAGES := $(addprefix k8scourse/,analysis authoring checking content course grading publishing tasks views widgets)
 BENCHMARKS := waits growth status what_if decisions tasks "opening lab" "lessons lab" "nbgrader 30"
 
-.PHONY: help lab dev check test ci release-check lessons lite lint types messages format figures pictures lock wheel dist book docs transfer slips parity bench clean
+.PHONY: help lab dev check test ci release-check nightly lessons lite lint types messages format figures pictures lock wheel dist book docs transfer slips parity bench clean
 
 help:
 	@echo "make lab         open the course in JupyterLab"
 	@echo "make check       run lint, and the fast tests that your changes can break"
 	@echo "make test        run lint, the fast tests, all notebooks and solutions, and one browser journey"
 	@echo "make release-check"
-	@echo "                 run a sample of what .ci/run leaves out (ONLY=long, fuzz or platforms for one part)"
+	@echo "                 run a sample of the tests that .ci/run leaves out, and build the guides"
+	@echo "make nightly     run the fuzzers, the other platforms and the benchmarks (ONLY=fuzz for one part)"
 	@echo "make lessons     run the changed lessons, write links and tables, validate the changed tasks"
 	@echo "make types       check the types of the Python, the JavaScript and the messages between them"
 	@echo "make messages    derive the page's types after changing k8scourse/messages"
@@ -61,8 +62,13 @@ test: dev
 ci: dev
 	@$(RUN) -m tools.checks.run ci
 
+BEYOND_CI = PYTHON="$(PYTHON)" $(RUN) -m tools.checks.run $(if $(SEED),--seed $(SEED)) $(if $(ALL),--all)
+
 release-check: dev
-	@RUN=$(RUN) PYTHON="$(PYTHON)" SEED="$(SEED)" ALL="$(ALL)" bash tools/checks/release.sh $(ONLY)
+	@$(BEYOND_CI) release $(ONLY)
+
+nightly: dev
+	@$(BEYOND_CI) nightly $(ONLY)
 
 lessons: dev
 	@$(RUN) -m tools.lessons.update $(if $(ALL),--all) $(if $(SINCE),--since $(SINCE))

@@ -23,7 +23,7 @@ settings.register_profile(
     derandomize=True,
     suppress_health_check=[HealthCheck.too_slow, HealthCheck.data_too_large],
 )
-# `make release-check ONLY=fuzz` looks for new examples, with the seed that it prints.
+# `make nightly ONLY=fuzz` looks for new examples, with the seed that it prints.
 settings.register_profile(
     "fuzz", max_examples=500, deadline=None, derandomize=False, suppress_health_check=list(HealthCheck)
 )

@@ -9,14 +9,16 @@ permissions:
   contents: read
 
 jobs:
-  release-check:
+  checks:
     runs-on: ubuntu-24.04 # It comes with Firefox and geckodriver, and has the package webkit2gtk-driver.
     strategy:
       fail-fast: false
       matrix:
-        options: [ONLY=long, ONLY=fuzz, ONLY=platforms ALL=1]
+        target: [release-check, nightly ONLY=fuzz, nightly ONLY=platforms, nightly ONLY=measurements]
     steps:
       - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0 # The benchmarks compare with the previous release.
       - uses: actions/setup-python@v7
         id: newest
         with:
@@ -27,7 +29,7 @@ jobs:
         with:
           python-version: "3.15"
       - uses: mamba-org/setup-micromamba@v3
-      - run: bash .ci/run release-check ${{ matrix.options }}
+      - run: bash .ci/run ${{ matrix.target }} SEED=${{ github.run_number }}
         env:
           LEARNER_PYTHON: ${{ steps.newest.outputs.python-path }}
 

@@ -1,4 +1,4 @@
-"""The first task in Firefox, on the static site and in a learner's own installation. `make release-check` runs this."""
+"""The first task in Firefox, on the static site and in a learner's own installation. `make nightly` runs this."""
 
 import os
 import shutil
@@ -13,7 +13,7 @@ from tools.browser.lab import TOKEN, running_checkout
 from tools.browser.static_site import Site
 
 LEARNER_VENV = os.environ.get("K8SCOURSE_LEARNER_VENV", "")
-pytestmark = pytest.mark.skipif(not LEARNER_VENV, reason="make release-check ONLY=firefox runs it")
+pytestmark = pytest.mark.skipif(not LEARNER_VENV, reason="make nightly ONLY=firefox runs it")
 
 
 @pytest.fixture

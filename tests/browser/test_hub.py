@@ -1,4 +1,4 @@
-"""The course on a real JupyterHub. `make release-check` runs this with and without jupyter-collaboration."""
+"""The course on a real JupyterHub. `make nightly` runs this with and without jupyter-collaboration."""
 
 import json
 import os
@@ -21,7 +21,7 @@ from tools.browser.hub import DEDICATED, SHARED, Hub, running_hub
 from tools.browser.lab import ROOT, notebook_of
 
 HUB_VENV = os.environ.get("K8SCOURSE_HUB_VENV", "")
-pytestmark = pytest.mark.skipif(not HUB_VENV, reason="make release-check ONLY=hub runs it")
+pytestmark = pytest.mark.skipif(not HUB_VENV, reason="make nightly ONLY=hub runs it")
 
 
 @pytest.fixture(scope="module")

@@ -14,7 +14,7 @@ import pytest
 from tests.support.browser.webdriver import WebDriver, browser_session, solve_the_first_task
 from tools.browser.lab import TOKEN, free_port, running_course
 
-pytestmark = pytest.mark.skipif(not os.environ.get("K8SCOURSE_WEBKIT"), reason="make release-check ONLY=webkit runs it")
+pytestmark = pytest.mark.skipif(not os.environ.get("K8SCOURSE_WEBKIT"), reason="make nightly ONLY=webkit runs it")
 
 
 @pytest.fixture

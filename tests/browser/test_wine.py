@@ -17,7 +17,7 @@ from tools.browser.lab import free_port
 from tools.browser.wine import PYTHON, wine_environment
 
 PREFIX = os.environ.get("K8SCOURSE_WINE", "")
-pytestmark = pytest.mark.skipif(not PREFIX, reason="make release-check ONLY=wine runs it")
+pytestmark = pytest.mark.skipif(not PREFIX, reason="make nightly ONLY=wine runs it")
 
 
 @pytest.fixture

@@ -1,7 +1,7 @@
 """Validates every task in one variant, and every exercise with two variants and some mutants.
 
 `make test` runs each solution with `k8scourse task test`, and `.ci/run` adds every alternative and wrong answer.
-`make release-check` draws from the rest, and validates some tasks with five variants and all mutants.
+`make release-check` draws from the rest, and `make nightly` validates some tasks with five variants and all mutants.
 """
 
 import os

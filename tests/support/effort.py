@@ -1,4 +1,4 @@
-"""How much the tests do on every change, and what they leave to `make release-check`."""
+"""How much the tests do on every change, and what they leave to `make release-check` and `make nightly`."""
 
 import os
 from collections.abc import Collection, Sequence
@@ -11,12 +11,12 @@ _FACTOR = 10 if settings.get_current_profile_name() == "fuzz" else 1
 
 
 def examples(count: int) -> int:
-    """For max_examples: *count* by default, and ten times as many in `make release-check ONLY=fuzz`."""
+    """For max_examples: *count* by default, and ten times as many in `make nightly ONLY=fuzz`."""
     return count * _FACTOR
 
 
 def seeds(count: int) -> range:
-    """For generated inputs: *count* seeds from 0, and ten times as many others in `make release-check ONLY=fuzz`."""
+    """For generated inputs: *count* seeds from 0, and ten times as many others in `make nightly ONLY=fuzz`."""
     first = int(os.environ.get("K8SCOURSE_FUZZ_SEED", "0")) * examples(count)
     return range(first, first + examples(count))
 

@@ -1,19 +1,16 @@
 #!/usr/bin/env bash
-# Runs the named parts or steps of `make release-check`, or all parts, and continues after a step has failed.
-# The Makefile sets RUN, the Python with the tests' packages, and PYTHON, which creates environments.
-# Everything would take many hours, so SEED draws a sample, unless ALL is set.
-set -u
+# Runs one step of `make release-check` or `make nightly`. tiers.py lists the steps, and sets these variables:
+# RUN is the Python with the tests' packages. Everything would take many hours, so SEED draws a sample, unless ALL is set.
+# The Makefile sets PYTHON, which creates environments.
+set -eu
 cd "$(dirname "$0")/../.."
-SEED=${SEED:-$RANDOM}
-PLATFORMS=(firefox webkit wine hub oldest-jupyterlab newest-jupyterlab binder)
-PLATFORM_MINUTES=20
 
 pytest() {
 	"$RUN" -m pytest "$@"
 }
 
 nbval() {
-	pytest -n auto --dist loadscope --nbval "$@"
+	pytest -n auto --dist loadscope --nbval --nbval-current-env -W error --timeout=180 --ignore=notebooks/files "$@"
 }
 
 # Runs pytest, and begins no test after the minutes in the first argument.
@@ -31,24 +28,8 @@ draw() {
 		"$SEED" "$count" "${@:2}"
 }
 
-steps_of() {
-	case "$1" in
-	long) echo long-tests browser notebooks docs coverage ;;
-	fuzz) echo properties raft mutants transfer slips ;;
-	platforms) draw ${#PLATFORMS[@]} "${PLATFORMS[@]}" ;;
-	*) echo "$1" ;;
-	esac
-}
-
 run_step() {
 	case "$1" in
-	long-tests)
-		# Workers take one test at a time, which keeps the sample's order.
-		pytest_for 18 -n auto --maxschedchunk=1 -m long --ignore=tests/browser
-		;;
-	browser)
-		K8SCOURSE_CHAPTERS=all pytest_for 22 -m long tests/browser
-		;;
 	notebooks)
 		nbval notebooks # Unlike in `make test`, the kernels import the course themselves.
 		"$RUN" -m tools.lessons.exercise_notebooks build/exercises
@@ -73,7 +54,7 @@ run_step() {
 		;;
 	firefox)
 		"$PYTHON" start.py --venv build/learner --remove
-		"${LEARNER_PYTHON:-$PYTHON}" start.py --venv build/learner --install notebook,grading
+		"${LEARNER_PYTHON:-$PYTHON}" start.py --venv build/learner --install
 		K8SCOURSE_LEARNER_VENV="$PWD/build/learner" pytest tests/browser/test_firefox.py
 		;;
 	webkit)
@@ -106,40 +87,19 @@ run_step() {
 			tests/browser/test_saving.py::test_work_survives_the_end_of_a_binder_session \
 			tests/browser/test_assignment.py::test_work_survives_a_new_server_and_a_corrected_file
 		;;
+	bench)
+		"$RUN" -m uv venv --quiet --clear --python "$RUN" build/nbgrader
+		"$RUN" -m uv pip install --quiet --python build/nbgrader nbgrader
+		NBGRADER="$PWD/build/nbgrader/bin/nbgrader" make --no-print-directory bench
+		;;
 	transfer | docs)
 		make --no-print-directory "$1"
 		;;
 	*)
-		echo "There is no part or step named $1. The parts are long, fuzz and platforms." >&2
+		echo "There is no step named $1." >&2
 		return 1
 		;;
 	esac
 }
 
-export CI=true # A missing browser is then a failure, not a skip.
-[ $# -gt 0 ] || set -- long fuzz platforms
-echo "The seed is $SEED."
-failed=""
-left_out=""
-for part in "$@"; do
-	part_began=$SECONDS
-	for step in $(steps_of "$part"); do
-		if [[ $part == platforms && -z ${ALL:-} ]] && ((SECONDS - part_began > PLATFORM_MINUTES * 60)); then
-			left_out+=" $step"
-			continue
-		fi
-		echo "== $step, after $((SECONDS / 60)) minutes"
-		# Bash would ignore -e if the subshell were part of a condition.
-		(
-			set -e
-			run_step "$step"
-		)
-		[ $? -eq 0 ] || failed+=" $step"
-	done
-done
-echo "This took $((SECONDS / 60)) minutes, with the seed $SEED."
-[ -z "$left_out" ] || echo "These platforms were not in the sample:$left_out"
-if [ -n "$failed" ]; then
-	echo "These steps failed. To repeat them: make release-check SEED=$SEED ONLY=\"${failed# }\""
-	exit 1
-fi
+run_step "$1"

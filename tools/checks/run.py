@@ -3,9 +3,12 @@
     python -m tools.checks.run check       what `make check` runs
     python -m tools.checks.run test        what `make test` runs
     python -m tools.checks.run ci          what `.ci/run` adds to that
+    python -m tools.checks.run release     what `make release-check` runs
+    python -m tools.checks.run nightly     what `make nightly` runs
     python -m tools.checks.run coverage    the fast tests, and which branches of each package they take
 
-The output of each check is kept in build/checks, and is printed if the check fails.
+The output of each check is kept in build/checks, and is printed if the check fails. A check that has passed is not
+repeated until a file changes, so the same command continues an interrupted run. Delete that folder to repeat them all.
 """
 
 import argparse
@@ -18,7 +21,7 @@ import sys
 import time
 from collections import Counter
 from collections.abc import Sequence
-from concurrent.futures import FIRST_COMPLETED, ThreadPoolExecutor, wait
+from concurrent.futures import FIRST_COMPLETED, Future, ThreadPoolExecutor, wait
 from dataclasses import dataclass
 from pathlib import Path
 from xml.etree import ElementTree
@@ -26,37 +29,15 @@ from xml.etree import ElementTree
 from k8scourse.errors import K8sCourseError
 from k8scourse.kube.machinery.text import pluralize
 from tools import ROOT
-from tools.checks import branch_coverage
-from tools.checks.affected import affected_tests, can_change_grades
+from tools.checks import branch_coverage, tiers
 from tools.checks.changes import Changes
+from tools.checks.passed import Pass, PassedChecks
+from tools.checks.tiers import Check
 
 PROGRESS_SECONDS = 15
-BROWSER = "tests/browser"
-JOURNEY = f"{BROWSER}/test_journey.py::test_a_learner_solves_tasks_loses_the_kernel_and_continues_on_a_new_server"
-VALIDATION = "tests/content/test_exercises.py::test_the_task_passes_the_quick_validation"
-LARGE_AREAS = ("kube", "checking", "course", "grading", "conformance")
-"""The folders of tests whose fast tier has a process of its own. All other folders share one."""
-MINUTES = {"test": (1, 9), "ci": (15, 20)}
-"""The minutes that further cores do not shorten, and the CPU minutes that they share."""
+DEFAULT_PARTS = {"release": ["long"], "nightly": ["fuzz", "platforms", "measurements"]}
 
 _PERCENTAGE = re.compile(r"\[ *(\d+%)\]$", re.M)
-_MAKE = ("make", "--no-print-directory", "--old-file=dev")  # The environment is already installed.
-_PYTHON = sys.executable
-_PYTEST = (_PYTHON, "-m", "pytest", "-q")
-# Browsers and kernels often wait. Work that never waits gets a lower priority, and fills their gaps.
-_NICE = ("nice", "-n", "5")
-_NBVAL = (
-    *("-p", "tests.support.notebooks.forked_kernels", "--nbval", "--nbval-current-env"),
-    *("-W", "error", "--timeout=180", "--ignore=notebooks/files"),
-)
-
-
-@dataclass(frozen=True)
-class Check:
-    """A command that passes if its exit code is 0."""
-
-    name: str
-    command: Sequence[str]
 
 
 @dataclass(frozen=True)
@@ -66,81 +47,30 @@ class Result:
     name: str
     counts: Counter[str]
     seconds: float
-    output: str
+    is_earlier: bool = False
+    """Whether it comes from an earlier run with the same files."""
 
     def __str__(self) -> str:
         verdict = "ok" if self.counts["passed"] else "skip"
         if self.counts["failed"]:
             verdict = "FAIL"
         skipped = f", {self.counts['skipped']} skipped" if self.counts["skipped"] else ""
-        return f"{verdict:<5}{self.name:<20}{self.seconds:4.0f} s  {_totals(self.counts)}{skipped}"
-
-
-def batches_of_check(folder: Path, changes: Changes) -> list[list[Check]]:
-    """Return the checks of `make check`, and say what they test."""
-    files = [path.relative_to(ROOT) for path in changes.files]
-    tests = affected_tests(files)
-    print(f"Changed files: {len(files)}. Tests to run: {' '.join(tests)}")
-    checks = [Check("affected-tests", (*_PYTEST, "--exitfirst", *tests))]
-    if can_change_grades(files):
-        checks.append(Check("solutions", (*_PYTEST, *_NBVAL, "--exitfirst", "exercises")))
-    if any(file.suffix == ".js" for file in files):
-        checks.append(_js_tests(folder))
-    return [[_lint()], checks]
-
-
-def batches_of_test(folder: Path) -> list[list[Check]]:
-    """Return the checks of `make test`."""
-    journey = Check("browser-journey", (*_PYTEST, JOURNEY))
-    nbval = Check("nbval", (*_NICE, *_PYTEST, *_NBVAL, "-n", "auto", "--dist", "loadscope", "notebooks", "exercises"))
-    return [[_lint()], [journey, nbval, *_fast_tests(_PYTEST), _js_tests(folder)]]
-
-
-def batches_of_ci() -> list[list[Check]]:
-    """Return the checks that `.ci/run` adds to `make test`: types, and all other tests that are not marked `long`."""
-    browser = Check("browser-tests", (*_PYTEST, "-vv", BROWSER, "-m", "not long", f"--deselect={JOURNEY}"))
-    # It gets only the time that the browser leaves, so it has the browser tests' timeout.
-    validation = Check("task-validation", (*_NICE, *_PYTEST, "--timeout=900", VALIDATION))
-    slow = ("-m", "slow and not (fast or long)", f"--ignore={BROWSER}", f"--deselect={VALIDATION}")
-    return [
-        [browser, validation, Check("types", (*_NICE, *_MAKE, "types"))],
-        # Beside the browser, these would get only part of a core, and their timeout would measure that.
-        [Check("slow-tests", (*_NICE, *_PYTEST, "-n", "auto", "--dist", "worksteal", *slow))],
-    ]
-
-
-def _lint() -> Check:
-    return Check("lint", (*_MAKE, "lint"))
-
-
-def _js_tests(folder: Path) -> Check:
-    log = ("--test-reporter=spec", "--test-reporter-destination=stdout")
-    report = ("--test-reporter=junit", f"--test-reporter-destination={folder / 'js-tests.xml'}")
-    return Check("js-tests", (_PYTHON, "-m", "tools.checks.js_tests", *log, *report))
-
-
-def _fast_tests(pytest: Sequence[str]) -> list[Check]:
-    """Return the fast tier, split by folder. With `-n auto`, every worker would collect all tests."""
-    areas = [Check(f"fast-{area}", (*_NICE, *pytest, f"tests/{area}")) for area in LARGE_AREAS]
-    ignored = [f"--ignore=tests/{area}" for area in (*LARGE_AREAS, "browser")]
-    return [Check("fast-other-areas", (*_NICE, *pytest, *ignored)), *areas]
+        earlier = " (in an earlier run)" if self.is_earlier else ""
+        return f"{verdict:<5}{self.name:<20}{self.seconds:4.0f} s  {_totals(self.counts)}{skipped}{earlier}"
 
 
 def run_batches(
-    batches: Sequence[Sequence[Check]], folder: Path, at_once: int | None = None, *, fail_fast: bool = False
+    batches: Sequence[Sequence[Check]], folder: Path, at_once: int = 2, passed: PassedChecks | None = None
 ) -> int:
     """Run the batches in order, with their logs in *folder*. Return the exit code.
 
-    The checks of a batch run side by side. With *at_once*, only so many do, and the others follow in order.
-    With *fail_fast*, a batch in which a check has failed is the last.
+    Up to *at_once* checks of a batch run side by side, and the others follow in order.
+    With *passed*, each pass is recorded there, and a check that it already has does not run.
     """
-    results: list[Result] = []
-    for checks in batches:
-        results += _run_side_by_side(checks, folder, at_once or len(checks))
-        if fail_fast and any(result.counts["failed"] for result in results):
-            break
+    started = time.monotonic()
+    results = [result for checks in batches for result in _run_side_by_side(checks, folder, at_once, passed)]
     total: Counter[str] = Counter()
-    print(f"\nSummary (the logs are in {folder})")
+    print(f"\nSummary after {time.monotonic() - started:.0f} s (the logs are in {folder})")
     for result in results:
         print(result)
         total += result.counts
@@ -148,27 +78,41 @@ def run_batches(
     return 1 if total["failed"] else 0
 
 
-def _run_side_by_side(checks: Sequence[Check], folder: Path, at_once: int) -> list[Result]:
-    pool = ThreadPoolExecutor(at_once)
-    try:
-        running = {pool.submit(_run, check, folder): check for check in checks}
-        futures = list(running)
-        while running:
-            started = list(running.values())[:at_once]
-            print("Running", ", ".join(_progress(check, folder) for check in started), flush=True)
+def _run_side_by_side(checks: Sequence[Check], folder: Path, at_once: int, passed: PassedChecks | None) -> list[Result]:
+    results: dict[str, Result] = {}
+    for check in checks:
+        if earlier := passed and passed.find(check.name, check.command):
+            results[check.name] = Result(check.name, earlier.counts, earlier.seconds, is_earlier=True)
+    waiting = [check for check in checks if check.name not in results]
+    running: dict[Future[Result], Check] = {}
+    with ThreadPoolExecutor(at_once) as pool:
+        while waiting or running:
+            while check := _next_check(waiting, list(running.values()), at_once):
+                waiting.remove(check)
+                running[pool.submit(_run, check, folder)] = check
+            print("Running", ", ".join(_progress(check, folder) for check in running.values()), flush=True)
             finished, _ = wait(running, PROGRESS_SECONDS, FIRST_COMPLETED)
             for future in finished:
-                del running[future]
-                result = future.result()
+                check = running.pop(future)
+                result = results[check.name] = future.result()
                 if result.counts["failed"]:
-                    print(f"\n{result.name} failed:\n{result.output}", flush=True)
-    finally:
-        pool.shutdown(cancel_futures=True)  # After Ctrl-C, the waiting checks must not start.
-    return [future.result() for future in futures]
+                    print(f"\n{check.name} failed:\n{_output(check, folder)}", flush=True)
+                elif passed and result.counts["passed"]:  # What was skipped for lack of a program may run next time.
+                    passed.add(check.name, check.command, Pass(result.counts, result.seconds))
+    return [results[check.name] for check in checks]
+
+
+def _next_check(waiting: Sequence[Check], running: Sequence[Check], at_once: int) -> Check | None:
+    """Return the first check for which there is room. Browsers get at most every second place."""
+    if len(running) >= at_once:
+        return None
+    has_room_for_a_browser = sum(check.has_browser for check in running) < max(1, at_once // 2)
+    return next((check for check in waiting if has_room_for_a_browser or not check.has_browser), None)
 
 
 def _run(check: Check, folder: Path) -> Result:
     report = folder / f"{check.name}.xml"
+    report.unlink(missing_ok=True)
     command = list(check.command)
     if "pytest" in command:
         command.append(f"--junitxml={report}")
@@ -181,7 +125,7 @@ def _run(check: Check, folder: Path) -> Result:
         counts["failed"] = max(counts["failed"], 1)
     elif not report.is_file():
         counts["passed"] = 1
-    return Result(check.name, counts, time.monotonic() - started, _output(check, folder))
+    return Result(check.name, counts, time.monotonic() - started)
 
 
 def _count_tests(report: Path) -> Counter[str]:
@@ -211,38 +155,64 @@ def _totals(counts: Counter[str]) -> str:
     return f"{counts['passed']} passed, {counts['failed']} failed"
 
 
-def estimate(tier: str, cores: int) -> str:
-    """Say how long a tier takes on a computer with so many *cores*."""
-    fixed, shared = MINUTES[tier]
-    return f"This takes about {fixed + math.ceil(shared / cores)} minutes on {pluralize(cores, 'core')}."
+def outlook(checks: Sequence[Check], passed: PassedChecks, at_once: int) -> str:
+    """Say how many checks remain and, if all have been timed before, how long they will take."""
+    remaining = [check for check in checks if not passed.find(check.name, check.command)]
+    text = f"{len(remaining)} of {pluralize(len(checks), 'check')} to run"
+    times = [seconds for check in remaining if (seconds := passed.last_seconds(check.name)) is not None]
+    if not remaining or len(times) < len(remaining):
+        return f"{text}."
+    return f"{text}, in about {pluralize(math.ceil(max(*times, sum(times) / at_once) / 60), 'minute')}."
+
+
+def _batches(options: argparse.Namespace, folder: Path, passed: PassedChecks) -> tiers.Batches:
+    match options.tier:
+        case "check":
+            return tiers.batches_of_check(folder, Changes(ROOT, options.since))
+        case "test":
+            return tiers.batches_of_test(folder)
+        case "ci":
+            return tiers.batches_of_ci()
+    # The same files draw the same sample, so that an interrupted run can continue.
+    seed = int((passed.tree or "0")[:4], 16) if options.seed is None else options.seed
+    print(f"The seed is {seed}.")
+    os.environ["CI"] = "true"  # A missing browser is then a failure, not a skip.
+    return tiers.batches_beyond_ci(options.only or DEFAULT_PARTS[options.tier], seed, is_sample=not options.all)
+
+
+def _coverage(folder: Path, cores: int) -> int:
+    shutil.rmtree(folder)  # The report would add up the measurements of all runs.
+    folder.mkdir()
+    exit_code = run_batches([tiers.fast_tests(branch_coverage.pytest_command(folder))], folder, cores)
+    print(branch_coverage.report(folder))
+    return exit_code
 
 
 def main() -> int:
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
-    parser.add_argument("tier", choices=("check", "test", "ci", "coverage"))
+    parser.add_argument("tier", choices=("check", "test", "ci", *DEFAULT_PARTS, "coverage"))
+    parser.add_argument("only", nargs="*", help="for `release` and `nightly`, the parts or steps to run")
     parser.add_argument("--since", metavar="COMMIT", help="for `check`, compare with this instead of the main branch")
+    parser.add_argument("--seed", type=int, help="draws the samples of `release` and `nightly`")
+    parser.add_argument("--all", action="store_true", help="run everything instead of a sample")
     options = parser.parse_args()
     folder = ROOT / "build" / "checks" / options.tier
-    shutil.rmtree(folder, ignore_errors=True)
-    folder.mkdir(parents=True)
+    folder.mkdir(parents=True, exist_ok=True)
+    cores = os.process_cpu_count() or 1
     try:
-        if options.tier == "check":
-            return run_batches(batches_of_check(folder, Changes(ROOT, options.since)), folder, fail_fast=True)
-        cores = os.cpu_count() or 1
         if options.tier == "coverage":
-            exit_code = run_batches([_fast_tests(branch_coverage.pytest_command(folder))], folder, at_once=cores)
-            print(branch_coverage.report(folder))
-            return exit_code
-        print(estimate(options.tier, cores), flush=True)
-        if options.tier == "test":
-            return run_batches(batches_of_test(folder), folder, at_once=cores + 1)
-        # The browser leaves idle time for one other check.
-        return run_batches(batches_of_ci(), folder, at_once=2)
+            return _coverage(folder, cores)
+        passed = PassedChecks(folder, ROOT)
+        batches = _batches(options, folder, passed)
+        # The kernels of `make test` often wait. A browser always leaves time for one other check.
+        at_once = cores + 1 if options.tier in ("check", "test") else max(cores, 2)
+        print(outlook([check for checks in batches for check in checks], passed, at_once), flush=True)
+        return run_batches(batches, folder, at_once, passed)
     except K8sCourseError as error:
         print(error)
         return 1
     except KeyboardInterrupt:
-        print(f"\nInterrupted. The logs are in {folder}.")
+        print(f"\nInterrupted. Run the same command to continue. The logs are in {folder}.")
         return 130
 
 
