@@ -6,18 +6,11 @@
     >>> expect.works(cluster, kind="Deployment", name="web")
 
 There is a function for each expectation in docs/keywords.md. It returns None if the expectation is met, and it never
-changes the cluster.
+changes the cluster. Editors read the signatures in expect.pyi, which `python -m tools.generate.keywords` writes.
 """
-
-from collections.abc import Callable
-from typing import TYPE_CHECKING
 
 from k8scourse.checking.expect_functions import ExpectationError, UndecidedError, expect_functions
 
 __all__ = ["ExpectationError", "UndecidedError"]
 
 globals().update(expect_functions())
-
-if TYPE_CHECKING:
-
-    def __getattr__(name: str) -> Callable[..., None]: ...

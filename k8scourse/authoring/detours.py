@@ -216,7 +216,8 @@ def detour_errors(task: Task, variant: Variant, solution: Solution, *, is_thorou
     remedy = "make the goals and the solution independent of it, or say in `{}` what it destroys"
     for name, detour in detours.items():
         if failure := failure_after(detour):
-            yield f'the solution loses points after the detour "{name}"; {remedy.format("unsafe_detours")}\n{failure}'
+            problem = f'the solution loses points after the detour "{name}"; {remedy.format("unsafe_detours")}'
+            yield f"{problem}\n{failure}\nunsafe_detours:\n  {name}: What it destroys."
     # A milestone is checked from its files alone, and correcting a wrong answer leaves them as they were.
     for wrong in () if task.project else solution.wrong:
         correction = partial(_try_and_correct, as_answers(task, wrong.answer, variant))

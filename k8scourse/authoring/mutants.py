@@ -13,6 +13,7 @@ from typing import Any, NamedTuple
 from k8scourse.analysis.manifests.fields import field_values, find_field
 from k8scourse.authoring.rewrites import manifest_text
 from k8scourse.checking.answers import parse_choices, parse_commands
+from k8scourse.checking.objects import is_object, manifest_objects
 from k8scourse.kube.images.builder.parser import parse
 from k8scourse.kube.kinds.schemas import SchemaNotFoundError, Schemas
 from k8scourse.kube.machinery.fieldpath import Path, all_fields, format_path, remove_path, set_path
@@ -21,6 +22,9 @@ from k8scourse.tasks.model import AnswerPart, Task
 from k8scourse.tasks.variants import Variant
 
 _SCHEMAS = Schemas()
+_HERE_DOCUMENT = re.compile(
+    r"""(?<!<)<<-? *["'\\]?(?P<end>\w[\w-]*)[^\n]*\n(?P<body>.*?\n)\t*(?P=end)$""", re.DOTALL | re.MULTILINE
+)
 
 
 class Mutant(NamedTuple):
@@ -31,6 +35,8 @@ class Mutant(NamedTuple):
     is_reordering: bool = False
     owner: str = ""
     """The name of the changed object, if the solution has several of its kind."""
+    replaced_text: str = ""
+    """The name or other free text that it replaces, if that is its change."""
 
     @property
     def title(self) -> str:
@@ -44,6 +50,9 @@ def mutants_of(task: Task, variant: Variant, part: AnswerPart, text: str) -> Ite
         yield from _manifest_mutants(text)
     elif part.kind == "shell":
         yield from _command_mutants(part, text)
+        for start, end in manifest_spans(part, text):
+            for mutant in _manifest_mutants(text[start:end], names_kind=True):
+                yield mutant._replace(text=text[:start] + mutant.text + text[end:])
     elif part.kind == "dockerfile":
         yield from _dockerfile_mutants(text)
     else:
@@ -53,26 +62,39 @@ def mutants_of(task: Task, variant: Variant, part: AnswerPart, text: str) -> Ite
 # manifests
 
 
-def _manifest_mutants(text: str) -> Iterator[Mutant]:
+def manifest_spans(part: AnswerPart, text: str) -> list[tuple[int, int]]:
+    """Return where an answer has manifests: in all of it, or in the here-documents of a script."""
+    if part.kind == "manifest":
+        return [(0, len(text))]
+    spans = [match.span("body") for match in _HERE_DOCUMENT.finditer(text)]
+    return [(start, end) for start, end in spans if any(map(_is_named_object, manifest_objects(text[start:end])))]
+
+
+def _is_named_object(value: Any) -> bool:
+    return is_object(value) and "name" in value["metadata"]
+
+
+def _manifest_mutants(text: str, *, names_kind: bool = False) -> Iterator[Mutant]:
     values = [document.value for document in read_documents(text)]
     for index, value in enumerate(values):
-        mark = f"{value.get('kind', index)}: " if len(values) > 1 else ""
+        mark = f"{value.get('kind', index)}: " if len(values) > 1 or names_kind else ""
         is_ambiguous = sum(other.get("kind") == value.get("kind") for other in values) > 1
         owner = str(value.get("metadata", {}).get("name", "")) if is_ambiguous else ""
-        for change, changed in _object_mutants(value):
-            yield Mutant(mark + change, manifest_text([*values[:index], changed, *values[index + 1 :]]), owner=owner)
+        for change, changed, replaced_text in _object_mutants(value):
+            manifest = manifest_text([*values[:index], changed, *values[index + 1 :]])
+            yield Mutant(mark + change, manifest, owner=owner, replaced_text=replaced_text)
         if len(values) > 1:
             yield Mutant(
                 f"drop {value.get('kind', index)}", manifest_text([*values[:index], *values[index + 1 :]]), owner=owner
             )
 
 
-def _object_mutants(obj: Mapping[str, Any]) -> Iterator[tuple[str, Any]]:
+def _object_mutants(obj: Mapping[str, Any]) -> Iterator[tuple[str, Any, str]]:
     for path, value in all_fields(obj):
         shown = format_path(path)
-        yield f"drop {shown}", remove_path(obj, path)
+        yield f"drop {shown}", remove_path(obj, path), ""
         for other in _alternative_values(obj, path, value):
-            yield f"set {shown} to {other}", set_path(obj, path, other)
+            yield f"set {shown} to {other}", set_path(obj, path, other), value if other == f"{value}x" else ""
 
 
 def _alternative_values(obj: Mapping[str, Any], path: Path, value: Any) -> list[Any]:
@@ -139,9 +161,11 @@ def _command_mutants(part: AnswerPart, text: str) -> Iterator[Mutant]:
             word = words[place]
             shortened = shlex.join([*words[:place], *words[place + 1 :]])
             yield Mutant(f"{name}: drop {word}", _script(*before, shortened, *after))
+            is_flag = word.startswith("-") and "=" not in word
+            value = "" if is_flag or _TAINT.fullmatch(word) else word.rpartition("=")[2]
             for other in _other_words(word):
                 changed = shlex.join([*words[:place], other, *words[place + 1 :]])
-                yield Mutant(f"{name}: {word} becomes {other}", _script(*before, changed, *after))
+                yield Mutant(f"{name}: {word} becomes {other}", _script(*before, changed, *after), replaced_text=value)
 
 
 def _command_names(commands: list[str]) -> list[str]:

@@ -1,5 +1,6 @@
 """Validates an exercise: correct answers must earn full points, and wrong answers and mutants must not."""
 
+import ast
 import re
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
@@ -19,18 +20,20 @@ from k8scourse.authoring.help_validation import (
     walkthrough_errors,
 )
 from k8scourse.authoring.mutants import Mutant, mutants_of
+from k8scourse.authoring.remedies import if_correct, limit_lines
 from k8scourse.authoring.rewrites import rewrites_of
-from k8scourse.authoring.weaker_designs import decoys, equivalent_designs, weaker_designs
+from k8scourse.authoring.weaker_designs import decoys, equivalent_designs, is_stated, weaker_designs
 from k8scourse.checking.answers import is_meant_to_fail
 from k8scourse.checking.checker import check_answer, excused_by
 from k8scourse.checking.objects import WORKLOADS
 from k8scourse.checking.phases import PHASES, PollingPhase
+from k8scourse.checking.python_checks import FailedCommand, failed_commands
 from k8scourse.checking.result import TaskResult
 from k8scourse.checking.starting_state import BrokenTaskError, correct_options
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.session.actions import Action, format_log
 from k8scourse.tasks.answer_cells import as_answers
-from k8scourse.tasks.model import Task
+from k8scourse.tasks.model import CHECKS_FILE, Task
 from k8scourse.tasks.restrictions import EXTRAS
 from k8scourse.tasks.solution import Solution, WrongAnswer
 from k8scourse.tasks.variants import FAULT, SELF_STUDY, Variant, substitute_variables
@@ -49,13 +52,14 @@ _ASSERT_FIRST = (
     "Only a failed assertion fails a goal. If the check needs something that an answer may lack, assert that first, "
     'as in `expect.exists(cluster, kind="Pod", name="web")`.'
 )
+_ASSERT_RESULT = "Correct the command. If it is meant to fail, write: assert not cluster.kubectl(...).ok"
 _NAME_IT = (
     "If that is an image or a program which learners are meant to use, write its name in `task` or in a goal's "
     "sentence. It then counts as the task's own, and is taken to work."
 )
 _SEEDS = 200
-_WEAKER_REMEDY = "add a goal that tests the behavior which it lacks, or list it in `equivalent_mutants`"
-_HARMFUL_REMEDY = "add a goal that catches it, narrow `rules.allow`, or list it in `equivalent_mutants`"
+_WEAKER_REMEDY = "add a goal that tests the behavior which it lacks"
+_HARMFUL_REMEDY = "add a goal that catches it, or narrow `rules.allow`"
 
 
 @dataclass(slots=True)
@@ -237,7 +241,10 @@ class _Validator:
         self.report.variants += 1
         self._check_single_correct_option(variant)
         self._check_starter(variant)
-        if not self._check_correct_answer(variant, "the solution", self.solution.solution):
+        with failed_commands() as commands:
+            is_solved = self._check_correct_answer(variant, "the solution", self.solution.solution)
+        self._report_commands(commands)
+        if not is_solved:
             return  # The other answers are mostly made from it, and would fail for the same reason.
         if not (self.is_thorough or self._includes_mutants):
             return
@@ -260,6 +267,17 @@ class _Validator:
             # Where the whole design is the learner's, most changes to the solution are just other correct designs.
             if self.is_thorough and not self.task.policy.ships_program:
                 self._check_mutants(variant)
+
+    def _report_commands(self, commands: Sequence[FailedCommand]) -> None:
+        """Name the commands of checks that fail on the solution. One whose result is ignored has tested nothing."""
+        ignored = set(_lines_that_ignore_results(self.task))
+        for line, (_, command, error) in {command.line: command for command in commands}.items():
+            text = f"{CHECKS_FILE}:{line}: `{command}` fails on the solution"
+            # An assignment that is already running must still reach a learner who joins it.
+            if line in ignored and not self.task.assigned:
+                self._add_error(f"{text}, and the check ignores that\n{error}\n{_ASSERT_RESULT}")
+            elif self.is_own and self.report.variants == 1:
+                self.report.notes.append(f"note: {text}; make sure that it fails for the right reason\n{error}")
 
     def _check_listed_answers(self, variant: Variant) -> None:
         """Check the alternatives and the wrong answers that the author has written."""
@@ -300,6 +318,8 @@ class _Validator:
         if starter.earned:
             passed = ", ".join(goal.id for goal in starter.goals if goal.earned)
             remedy = f"give {passed} an `after` with a goal that requires the fix"
+            if unmet := next((goal.id for goal in starter.goals if goal.verdict == "failed"), ""):
+                remedy += f":\n  after: [{unmet}]"
             self._add_error(f"the starter gets {starter.earned} points; {remedy}")
 
     def _check_rewrites(self, variant: Variant) -> None:
@@ -327,7 +347,8 @@ class _Validator:
             if (listed := self._find_equivalent(mutant.change, variant)) is not None:
                 self.unused.pop(listed, None)
             elif not self._is_left_to_a_remark(result):
-                self._add_error(f'the weaker design "{mutant.change}" earns full points; {_WEAKER_REMEDY}')
+                remedy = _WEAKER_REMEDY + if_correct(mutant.change, variant)
+                self._add_error(f'the weaker design "{mutant.change}" earns full points; {remedy}')
 
     def _check_harmful_mutants(self, variant: Variant) -> None:
         for mutant, answers in list(self._mutants(variant, harmful_mutants))[:: self.every]:
@@ -340,7 +361,8 @@ class _Validator:
             if (listed := self._find_equivalent(mutant.change, variant)) is not None:
                 self.unused.pop(listed, None)
             elif not self._is_left_to_a_remark(result):
-                self._add_error(f'the harmful mutant "{mutant.change}" earns full points; {_HARMFUL_REMEDY}')
+                remedy = _HARMFUL_REMEDY + if_correct(mutant.change, variant)
+                self._add_error(f'the harmful mutant "{mutant.change}" earns full points; {remedy}')
 
     def _is_caught(self, result: TaskResult) -> bool:
         """Return whether a shortcut loses points. In an instructor's own exercise, it may wait for their decision."""
@@ -389,7 +411,7 @@ class _Validator:
             caught = ["rule violation"]
         self.report.wrong_answers += bool(caught)
         if not caught and result.is_unforeseen:
-            remedy = "state in the task what it must not do, and add that to `rules.limits`"
+            remedy = f"state in the task what it must not do, and add that to `rules.limits`{limit_lines(result)}"
             text = f'the wrong answer "{wrong.misconception}" loses points only if you refuse it; {remedy}'
             if not self.is_own:
                 self._add_error(text)
@@ -402,7 +424,8 @@ class _Validator:
             by = f"caught by {', '.join(caught)}" if caught else "not caught"
             expected = ", ".join(wrong.caught_by)
             what = f'the wrong answer "{wrong.misconception}" is {by}, but should be caught by {expected}'
-            self._add_error(f"{what}\n{result}")
+            remedy = f"\nIf that is right, write:\n  fails: [{', '.join(caught)}]" if caught else ""
+            self._add_error(f"{what}\n{result}{remedy}")
 
         if wrong.is_timing_dependent and not any(
             self._check(variant, wrong.answer, [phase]).complete for phase in PHASES
@@ -430,12 +453,21 @@ class _Validator:
         if not result.is_accepted or (listed is None and _has_failed_command(result)):
             return
         if listed is None:
-            self.report.survivors.append(mutant.title)
-            if self.is_own and (harm := self._breakage(variant, answers)):
-                self._add_error(f'the mutant "{mutant.title}" earns full points. {harm}; {_WEAKER_REMEDY}')
+            self._add_survivor(variant, mutant, answers)
             return
         self.report.equivalent += 1
         self.unused.pop(listed, None)
+
+    def _add_survivor(self, variant: Variant, mutant: Mutant, answers: Mapping[str, str]) -> None:
+        instance = self.task.instance(variant)
+        stated = " ".join([instance.text, *(goal.text for goal in instance.goals)])
+        if self.is_own and (harm := self._breakage(variant, answers)):
+            remedy = _WEAKER_REMEDY + if_correct(mutant.title, variant)
+            self._add_error(f'the mutant "{mutant.title}" earns full points. {harm}; {remedy}')
+        elif self.is_own and mutant.replaced_text and not is_stated(mutant.replaced_text, stated):
+            self.report.equivalent += 1  # The task leaves this value to the learner.
+            return
+        self.report.survivors.append(mutant.title)
 
     def _breakage(self, variant: Variant, answers: Mapping[str, str]) -> str:
         if variant.seed not in self.solved:
@@ -449,6 +481,14 @@ class _Validator:
             if re.fullmatch(".*".join(map(re.escape, pattern.split("*"))), change):
                 return item
         return None
+
+
+def _lines_that_ignore_results(task: Task) -> Iterator[int]:
+    for goal in task.checks:
+        for node in ast.walk(ast.parse(goal["code"])):
+            match node:
+                case ast.Expr(ast.Call(ast.Attribute(attr="kubectl" | "shell" | "etcdctl"))):
+                    yield from range(node.lineno, (node.end_lineno or node.lineno) + 1)
 
 
 def _is_draft_without_outcome(task: Task) -> bool:

@@ -5,11 +5,12 @@ might really write. They apply to manifests, also those that a script saves, and
 """
 
 import re
+from base64 import b64decode
 from collections.abc import Callable, Iterator, Mapping
 from contextlib import suppress
 from typing import Any
 
-from k8scourse.authoring.mutants import Mutant
+from k8scourse.authoring.mutants import Mutant, manifest_spans
 from k8scourse.authoring.rewrites import manifest_text
 from k8scourse.checking.objects import (
     PROBES,
@@ -31,7 +32,6 @@ from k8scourse.tasks.variants import Variant
 Edit = tuple[str, Path, Any]
 """The name of a design, the field that it changes, and the new value, which is MISSING for a removal."""
 
-_HERE_DOCUMENT = re.compile(r"<< ?'?EOF'?[^\n]*\n(.*?\n)EOF$", re.DOTALL | re.MULTILINE)
 _WEAKER_COMMANDS = {
     "a program that does nothing": (
         r"(?m)^(kubectl create deploy\w* (?!.* -- ).*(nginx|httpd)[^|>\\\n]*)$",
@@ -42,7 +42,7 @@ _WEAKER_COMMANDS = {
     "the role cluster-admin": (r"--(cluster)?role=(?!cluster-admin)\S+", "--clusterrole=cluster-admin"),
     "on Mondays only": (r"""(--schedule=["'](?:\S+ ){4})\*""", r"\g<1>1"),
 }
-_LITERAL = re.compile(r"""(--from-literal[= ]["']?[\w.-]+=["']?)""")
+_LITERAL = re.compile(r"""(--from-literal[= ]["']?[\w.-]+=["']?)([^\s"']*)""")
 _IMAGE_FLAG = re.compile(r"(?<=--image=)[\w./:-]+")
 
 
@@ -65,17 +65,22 @@ def weaker_designs(task: Task, variant: Variant, part: AnswerPart, text: str) ->
 
 
 def decoys(task: Task, variant: Variant, part: AnswerPart, text: str) -> Iterator[Mutant]:
-    """Yield the versions of the solution *text* for *part* whose containers get other content than it provides."""
-    if part.kind == "shell" and (changed := _LITERAL.sub(r"\1other", text)) != text:
+    """Yield the versions of the solution *text* for *part* whose containers get other content than it provides.
+
+    Content that the task does not state, such as a password of the learner's choice, may be anything.
+    """
+    stated = task.instance(variant).text + " ".join(goal.text for goal in task.instance(variant).goals)
+    changed = _LITERAL.sub(lambda flag: f"{flag[1]}other{flag[2]}" if is_stated(flag[2], stated) else flag[0], text)
+    if part.kind == "shell" and changed != text:
         yield Mutant("other content in each `--from-literal`", changed)
     cluster = starting_state(task, task.instance(variant)).cluster
-    for start, end in _manifest_spans(part, text):
+    for start, end in manifest_spans(part, text):
         objects = list(filter(is_object, manifest_objects(text[start:end])))
-        for name, changed_objects in _decoy_objects(objects, list(stored_objects(cluster).values())):
+        for name, changed_objects in _decoy_objects(objects, list(stored_objects(cluster).values()), stated):
             yield Mutant(name, text[:start] + manifest_text(changed_objects) + text[end:])
 
 
-def _decoy_objects(objects: list[Object], given: list[Object]) -> Iterator[tuple[str, list[Object]]]:
+def _decoy_objects(objects: list[Object], given: list[Object], stated: str) -> Iterator[tuple[str, list[Object]]]:
     given_ids = set(map(object_id, given)) - set(map(object_id, objects))
     for source in (*objects, *(obj for obj in given if object_id(obj) in given_ids)):
         keys = [*source.get("data", ()), *source.get("stringData", ())]
@@ -85,7 +90,7 @@ def _decoy_objects(objects: list[Object], given: list[Object]) -> Iterator[tuple
         place = {key: value for key, value in source["metadata"].items() if key in ("name", "namespace")}
         content = {"stringData" if kind == "Secret" else "data": dict.fromkeys(keys, "other")}
         other = {"apiVersion": "v1", "kind": kind, "metadata": place, **content}
-        if source in objects:
+        if source in objects and any(is_stated(value, stated) for value in _contents(source)):
             yield f"{kind} {name}: other content", [other if obj is source else obj for obj in objects]
         field = ("secret", "secretName") if kind == "Secret" else ("configMap", "name")
         for obj in objects:
@@ -97,6 +102,20 @@ def _decoy_objects(objects: list[Object], given: list[Object]) -> Iterator[tuple
                     edited = set_path(obj, (*pod_spec_path(obj), "volumes"), swapped)
                     rest = [edited if one is obj else one for one in objects]
                     yield f"{kind} {name}: a decoy in its place", [set_path(other, "metadata.name", "decoy"), *rest]
+
+
+def _contents(source: Object) -> Iterator[str]:
+    """Yield the values of a ConfigMap or a Secret. A task may quote only a line or a part of a file."""
+    for field in ("data", "stringData"):
+        for value in map(str, source.get(field, {}).values()):
+            is_encoded = (source["kind"], field) == ("Secret", "data")
+            text = b64decode(value).decode(errors="replace") if is_encoded else value
+            yield from (text, *re.split(r"\n|<[^>]*>", text))
+
+
+def is_stated(value: str, text: str) -> bool:
+    """Return whether the text of a task has a value, so that the learner is not free to choose another."""
+    return bool(value.strip() and re.search(rf"(?<!\w){re.escape(value.strip())}(?!\w)", text))
 
 
 def equivalent_designs(task: Task, variant: Variant, part: AnswerPart, text: str) -> Iterator[Mutant]:
@@ -171,7 +190,7 @@ def _edited(
     """Yield a mutant for each edit of an object that the solution writes."""
     instance = task.instance(variant)
     given = [obj for file in (*instance.files.values(), *instance.starter.values()) for obj in manifest_objects(file)]
-    for start, end in _manifest_spans(part, text):
+    for start, end in manifest_spans(part, text):
         objects = list(filter(is_object, manifest_objects(text[start:end])))
         for index, obj in enumerate(objects):
             original = next((other for other in given if object_id(other) == object_id(obj)), None)
@@ -183,7 +202,3 @@ def _edited(
                 manifest = manifest_text([*objects[:index], changed, *objects[index + 1 :]])
                 change = f"{obj['kind']} {obj['metadata']['name']}, {format_path(path)}: {name}"
                 yield Mutant(change, text[:start] + manifest + text[end:])
-
-
-def _manifest_spans(part: AnswerPart, text: str) -> list[tuple[int, int]]:
-    return [(0, len(text))] if part.kind == "manifest" else [match.span(1) for match in _HERE_DOCUMENT.finditer(text)]

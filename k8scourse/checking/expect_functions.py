@@ -7,10 +7,11 @@ A call is validated with the keyword's schema, and the runner of goals evaluates
 same result. A goal also has earlier actions and a starting state. The arguments `of` and `start` stand for those.
 """
 
+import json
 import re
 import sys
 import textwrap
-from collections.abc import Callable, Iterator, Mapping
+from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import cache
 from inspect import Parameter, Signature
 from keyword import iskeyword
@@ -45,7 +46,14 @@ _RESPONSE = "of"
 _ACTION = "action"
 _ABOUT_LAST_BUILD = ("built", "build_error")
 """The cluster remembers its last build, so these need no response."""
-_PYTHON_TYPES = {"string": str, "integer": int, "number": float, "boolean": bool, "array": list, "object": dict}
+_PYTHON_TYPES = {
+    "string": str,
+    "integer": int,
+    "number": float,
+    "boolean": bool,
+    "array": Sequence[Any],
+    "object": Mapping[str, Any],
+}
 _OF_A_COPY = (
     "the copy of a real cluster may lack objects that decide the result; use its methods, such as `can_i`, `connect`"
     " and `what_if`, which say when a result is unknown"
@@ -73,7 +81,7 @@ class _Backend(AnswerBackend):
 def expect_functions() -> dict[str, Callable[..., None]]:
     """Return a function for each expectation that authors are offered, by its name in Python."""
     offered = [word for word, record in KEYWORDS.items() if record.example and not record.is_action]
-    return {_python_name(word): _function(word) for word in offered}
+    return {python_name(word): _function(word) for word in offered}
 
 
 def _function(word: str) -> Callable[..., None]:
@@ -85,7 +93,7 @@ def _function(word: str) -> Callable[..., None]:
         if failure is not None:
             raise ExpectationError(_sentence(failure), failure)
 
-    function.__name__ = function.__qualname__ = _python_name(word)
+    function.__name__ = function.__qualname__ = python_name(word)
     function.__module__ = "k8scourse.expect"
     function.__doc__ = _docstring(word)
     vars(function)["__signature__"] = Signature(list(_parameters(word)), return_annotation=None)
@@ -192,7 +200,7 @@ def _validator(subject: str) -> Draft202012Validator:
 
 
 def _bad_call(word: str, problem: str) -> TypeError:
-    return TypeError(f"expect.{_python_name(word)}: {problem}")
+    return TypeError(f"expect.{python_name(word)}: {problem}")
 
 
 def _sentence(failure: Failure) -> str:
@@ -209,7 +217,7 @@ def _sentence(failure: Failure) -> str:
 # What editors show
 
 
-def _python_name(name: str) -> str:
+def python_name(name: str) -> str:
     return f"{name}_" if iskeyword(name) else name.replace(".", "_")
 
 
@@ -251,20 +259,22 @@ def _takes_value(record: Keyword) -> bool:
 
 def _parameters(word: str) -> Iterator[Parameter]:
     record = KEYWORDS[word]
-    yield Parameter("cluster", Parameter.POSITIONAL_ONLY)
+    yield Parameter("cluster", Parameter.POSITIONAL_ONLY, annotation=Cluster)
     if _takes_value(record):
         yield Parameter("value", Parameter.POSITIONAL_ONLY, annotation=_annotation(record.schema))
         fields = {}
     else:
         fields = _fields_of(record.schema)
     if _takes_response(word):
-        yield Parameter(_RESPONSE, Parameter.KEYWORD_ONLY, default=Parameter.empty if _needs_response(word) else None)
+        default = Parameter.empty if _needs_response(word) else _Omitted()
+        annotation = Output | Mapping[str, Any] if record.checks_response else Mapping[str, Any]
+        yield Parameter(_RESPONSE, Parameter.KEYWORD_ONLY, default=default, annotation=annotation)
     for name, schema in fields.items():
         if name != _RESPONSE:
             default = Parameter.empty if _is_required(name, record.schema) else _Omitted()
-            yield Parameter(_python_name(name), Parameter.KEYWORD_ONLY, default=default, annotation=_annotation(schema))
+            yield Parameter(python_name(name), Parameter.KEYWORD_ONLY, default=default, annotation=_annotation(schema))
     if record.needs_start:
-        yield Parameter("start", Parameter.KEYWORD_ONLY, default=None)
+        yield Parameter("start", Parameter.KEYWORD_ONLY, default=None, annotation=Cluster | None)
 
 
 class _Omitted:
@@ -273,13 +283,13 @@ class _Omitted:
 
 
 def _annotation(schema: Schema) -> Any:
-    return _PYTHON_TYPES.get(str(schema.get("type")), Parameter.empty)
+    return _PYTHON_TYPES.get(str(schema.get("type")), Any)
 
 
 def _docstring(word: str) -> str:
     record = KEYWORDS[word]
     meaning = re.sub(r"\[More\]\((.+?)\)", r"See docs/\1", record.meaning)
-    parts = [meaning, f"Example:\n    {_example(word)}"]
+    parts = [meaning, f"Example:\n    {example_call(word)}"]
     if _takes_response(word):
         result = "the result of `cluster.kubectl` or `cluster.shell`, or " if record.checks_response else ""
         parts.append(textwrap.fill(f"`of` is {result}an action as in a goal's `do`, which runs on a fork.", 110))
@@ -289,15 +299,29 @@ def _docstring(word: str) -> str:
     return "\n\n".join(parts)
 
 
-def _example(word: str) -> str:
+def example_call(word: str) -> str:
     """Return the example of a keyword as a call."""
     record = KEYWORDS[word]
     example = yaml.load(record.example, getattr(yaml, "CSafeLoader", yaml.SafeLoader))
     arguments = ["cluster"]
     if _takes_value(record):
-        arguments.append(repr(example))
+        arguments.append(python_literal(example))
     if _needs_response(word):
-        arguments.append("of=...")
+        arguments.append("of=cluster.kubectl(...)" if record.checks_response else "of={...}")
     if isinstance(example, dict):
-        arguments += [f"{_python_name(name)}={value!r}" for name, value in example.items() if name != _RESPONSE]
-    return f"expect.{_python_name(word)}({', '.join(arguments)})"
+        arguments += keyword_arguments({name: value for name, value in example.items() if name != _RESPONSE})
+    return f"expect.{python_name(word)}({', '.join(arguments)})"
+
+
+def keyword_arguments(argument: Mapping[str, Any]) -> list[str]:
+    """Return the source of the arguments that stand for the mapping of an expectation."""
+    return [f"{python_name(name)}={python_literal(value)}" for name, value in argument.items()]
+
+
+def python_literal(value: Any) -> str:
+    """Return the source of a JSON value, with double quotes."""
+    if isinstance(value, Mapping):
+        return "{" + ", ".join(f"{python_literal(key)}: {python_literal(item)}" for key, item in value.items()) + "}"
+    if isinstance(value, list | tuple):
+        return f"[{', '.join(map(python_literal, value))}]"
+    return json.dumps(value, ensure_ascii=False) if isinstance(value, str) else repr(value)

@@ -1,5 +1,17 @@
 """The commands that write the first version of an exercise, and the faults of a private exam."""
 
+# The other verbs of `task` need only the parsers.
+__lazy_modules__ = [
+    "rich.console",
+    "rich.progress",
+    "k8scourse.authoring",
+    "k8scourse.authoring.draft",
+    "k8scourse.authoring.exam_validation",
+    "k8scourse.authoring.export_start",
+    "k8scourse.kube.shell.filesystem",
+    "k8scourse.tasks.exams.private",
+]
+
 import argparse
 import sys
 from collections import Counter

@@ -1,5 +1,19 @@
 """Draft, check, try, build and list tasks."""
 
+# Repeating a saved report needs no simulator.
+__lazy_modules__ = [
+    "k8scourse.authoring.exam_validation",
+    "k8scourse.authoring.experiment_validation",
+    "k8scourse.authoring.help_validation",
+    "k8scourse.authoring.validation",
+    "k8scourse.checking.fault_verifier",
+    "k8scourse.course.assignments.exercise_notebook",
+    "k8scourse.pytest_plugin",
+    "k8scourse.tasks.exams.model",
+    "k8scourse.tasks.exams.private",
+    "k8scourse.tasks.model",
+]
+
 import argparse
 import os
 import subprocess
@@ -11,9 +25,11 @@ from typing import TextIO
 
 from k8scourse.authoring.exam_validation import private_exam_errors
 from k8scourse.authoring.experiment_validation import validate_experiment
+from k8scourse.authoring.help_validation import fault_variants
 from k8scourse.authoring.validation import VARIANTS, ValidationReport, validate_task, variants_of
 from k8scourse.checking.fault_verifier import fault_errors
 from k8scourse.cli import drafting
+from k8scourse.cli.saved_reports import SavedReport
 from k8scourse.cli.subparsers import SubParsers, add_verb, group_help
 from k8scourse.content.folders import PUBLISHED_FOLDER, content_dir, nearest_course, own_dir, using_course
 from k8scourse.content.loader import (
@@ -40,6 +56,7 @@ from k8scourse.tasks.model import Task
 from k8scourse.upgrades.course_folder import check_course_format
 
 _WIDTH = 24
+_PASSED = "ok  "
 
 
 def add_parser(subparsers: SubParsers) -> argparse.ArgumentParser:
@@ -63,8 +80,8 @@ def _add_subcommands(parser: argparse.ArgumentParser) -> None:
             "For a folder or a task's file, validate that correct answers are accepted and incorrect ones rejected."
         ),
     )
-    text = f"number of variants to validate (default: {VARIANTS})"
-    check.add_argument("--variants", type=int, default=VARIANTS, metavar="N", help=text)
+    text = "validate this many variants, each with mutants (default: five, with mutants of the first)"
+    check.add_argument("--variants", type=int, metavar="N", help=text)
     check.add_argument("--quick", action="store_true", help="validate one variant, without mutants")
     trial = add_verb(verbs, "try", "show what a learner is told about an answer: the score, Check and the report")
     trial.add_argument("task", type=Path, metavar="TASK", help="an ID that `k8scourse task list` prints, or a path")
@@ -121,7 +138,7 @@ def _run(args: argparse.Namespace, out: TextIO) -> int:
     files = task_files(paths, with_experiments=args.verb == "check")
     if args.verb == "build":
         return _build(load_all([file for file in files if file.name == EXERCISE_FILE]), args.check, out)
-    return validate(load_all(files, with_solutions=True), args.variants, out, is_quick=args.quick)
+    return _check_tasks(files, args.variants, out, is_quick=args.quick)
 
 
 def _own_tasks() -> list[Path]:
@@ -188,34 +205,53 @@ def _check_notebooks(paths: Sequence[Path], out: TextIO) -> int:
     return 1 if bad else 0
 
 
-def validate(tasks: Sequence[Task], variants: int, out: TextIO, *, is_quick: bool = False) -> int:
-    """Validate tasks, print the results, and return 1 if one fails."""
+def _check_tasks(files: Sequence[Path], variants: int | None, out: TextIO, *, is_quick: bool) -> int:
+    """Validate the tasks that have changed since they last passed, and repeat the reports of the others."""
+    saved = {file: SavedReport(file, [variants, is_quick]) for file in files}
+    changed = [file for file in files if not saved[file].text]
+    tasks = dict(zip(changed, load_all(changed, with_solutions=True), strict=True)) if changed else {}
+
+    def reports() -> Iterator[str]:
+        for file in files:
+            text = saved[file].text or _report(tasks[file], variants, is_quick)
+            if file in tasks and text.startswith(_PASSED) and not isinstance(tasks[file], Exam):
+                saved[file].save(text)
+            yield text
+
+    return _print_reports(reports(), len(files), out)
+
+
+def _print_reports(reports: Iterable[str], total: int, out: TextIO) -> int:
     bad = 0
-    reports = (_validate(task, 1 if is_quick else variants, is_quick) for task in tasks)
-    for report in _with_progress(reports, len(tasks), out):
-        print(f"{'ok  ' if report.passed else 'FAIL'} {report}", file=out)
-        for text in (*report.errors, *report.notes):
-            print("    " + text.replace("\n", "\n    "), file=out)
-        bad += not report.passed
-    good = len(tasks) - bad
-    print(f"\n{pluralize(len(tasks), 'task')}: {good} passed, {bad} failed", file=out)
+    for report in _with_progress(reports, total, out):
+        print(report, file=out)
+        bad += not report.startswith(_PASSED)
+    print(f"\n{pluralize(total, 'task')}: {total - bad} passed, {bad} failed", file=out)
     return 1 if bad else 0
 
 
-def _validate(task: Task, variants: int, is_quick: bool) -> ValidationReport:
+def _report(task: Task, variants: int | None, is_quick: bool) -> str:
+    report = _validate(task, 1 if is_quick else variants, is_quick)
+    details = "".join(f"\n{text}" for text in (*report.errors, *report.notes)).replace("\n", "\n    ")
+    return f"{_PASSED if report.passed else 'FAIL'} {report}{details}"
+
+
+def _validate(task: Task, variants: int | None, is_quick: bool) -> ValidationReport:
     if task.policy.has_controls:
         return validate_experiment(task, is_quick=is_quick)
+    count = variants or VARIANTS
     if isinstance(task, Exam):
         errors = list(private_exam_errors(task)) if isinstance(task, PrivateExam) and not is_quick else []
-        chosen = [] if errors else variants_of(task, variants)
+        chosen = [] if errors else variants_of(task, count)
         errors += dict.fromkeys(error for variant in chosen for error in fault_errors(task, variant))
-        return ValidationReport(task.id, variants, errors=errors)
-    solution = load_solution(task)
+        return ValidationReport(task.id, count, errors=errors)
     is_own = not is_built_in(task)
-    return validate_task(task, solution, variants=variants, mutated=0 if is_quick else None, is_own=is_own)
+    # Variants with the same fault differ only in their values, so they have the same mutants.
+    mutated = 0 if is_quick else max(len(fault_variants(task)), 1) if is_own and not variants else None
+    return validate_task(task, load_solution(task), variants=count, mutated=mutated, is_own=is_own)
 
 
-def _with_progress(reports: Iterable[ValidationReport], total: int, out: TextIO) -> Iterator[ValidationReport]:
+def _with_progress(reports: Iterable[str], total: int, out: TextIO) -> Iterator[str]:
     """Yield validation results, showing a progress bar if standard error is a terminal."""
     if not sys.stderr.isatty():
         yield from reports

@@ -11,7 +11,7 @@ from k8scourse.content.task_schema import key_violations
 from k8scourse.scenario import grammar
 from k8scourse.scenario.keywords import KEYWORDS
 from tests.support import conformance_keywords  # noqa: F401 (Importing it declares them.)
-from tools.generate.keywords import PAGE, page
+from tools.generate.keywords import PAGE, STUB, page, stub
 
 
 def task_with(**goal: object) -> dict[str, object]:
@@ -21,6 +21,7 @@ def task_with(**goal: object) -> dict[str, object]:
 
 def test_the_reference_is_up_to_date() -> None:
     assert PAGE.read_text("utf-8") == page(), "run python -m tools.generate.keywords"
+    assert STUB.read_text("utf-8") == stub(), "run python -m tools.generate.keywords"
 
 
 @pytest.mark.parametrize("word", [word for word, record in KEYWORDS.items() if record.example])

@@ -1,25 +1,48 @@
-"""Writes docs/keywords.md, the reference of the actions and expectations of goals, from their records."""
+"""Writes docs/keywords.md and k8scourse/expect.pyi from the records of the actions and expectations of goals."""
 
+import inspect
+import re
+import textwrap
 from pathlib import Path
 
-from k8scourse.checking import keywords  # noqa: F401 (Importing it declares the keywords.)
+from k8scourse.checking.expect_functions import example_call, expect_functions
 from k8scourse.scenario.keywords import KEYWORDS
 
 PAGE = Path(__file__).parents[2] / "docs" / "keywords.md"
+STUB = Path(__file__).parents[2] / "k8scourse" / "expect.pyi"
+EVERYDAY = (
+    *("exists", "absent", "works", "responds", "effects", "field", "condition", "count", "replicas", "scheduled"),
+    *("connections", "permissions", "kept", "ready_pods", "rejected"),
+)
 _OPENING = """\
 <!-- Written by `python -m tools.generate.keywords`. Edit the declarations (see k8scourse/scenario/keywords.py). -->
-# Keywords of goals
+# Expectations and actions
 
-A [goal](tasks.md#goals) performs the **actions** in its `do`. It is met if its **expectations** then hold.
+An **expectation** is a ready-made assertion about a cluster, with its own message. In a [check](first-exercise.md), a
+notebook or pytest, it is a function of `k8scourse.expect`, whose arguments your editor completes. It compares only what
+you pass to it, and leaves the cluster unchanged. Objects are in the namespace `default`, unless you add `namespace`."""
+_OTHERS = """\
+These are shown in their short form. In Python, `gallery: 6` is `expect.gallery(cluster, 6)`, and
+`all_ready: {kind: Deployment, name: web}` is `expect.all_ready(cluster, kind="Deployment", name="web")`."""
+_IN_YAML = """\
+## Actions
 
-An expectation compares only the keys that you list. Objects are in the namespace `default`, unless you add `namespace`.
-An action that fails is an error, unless an expectation checks its response: the last one, or the one that `as` has
-named and `of` refers to."""
+A goal's [short form](tasks.md#goals-in-yaml) lists its expectations under `expect`, with the same arguments, as in
+`exists: {kind: Pod, name: web-0}`. Before those, it performs the **actions** in its `do`. An action that fails is an
+error, unless an expectation checks its response: the last one, or the one that `as` has named and `of` refers to."""
+_STUB_OPENING = """\
+# Written by `python -m tools.generate.keywords`.
+# ruff: noqa
+# fmt: off
+from collections.abc import Mapping, Sequence
+from typing import Any
+
+from k8scourse.api import Cluster
+from k8scourse.checking.expect_functions import ExpectationError as ExpectationError
+from k8scourse.checking.expect_functions import UndecidedError as UndecidedError
+from k8scourse.kube.kubectl.output import Output"""
 _IN_PYTHON = """\
 ## In Python
-
-Each expectation is also a function of `k8scourse.expect`, for a notebook, pytest or a goal's `check`. It leaves the
-cluster unchanged, and `help(expect.works)` shows its arguments.
 
 ```python
 from k8scourse import Cluster, expect
@@ -35,8 +58,7 @@ expect.output(cluster, of=cluster.kubectl("get deployment web"), contains="3/3")
 expect.rejected(cluster, of={"kubectl": "create deployment web --image=httpd"}, code=409)
 ```
 
-- Write `from` as `from_`, and a name such as `raft.leader` as `raft_leader`. A single value follows the cluster, as in
-  `expect.gallery(cluster, 6)`.
+- Write `from` as `from_`, and a name such as `raft.leader` as `raft_leader`.
 - `of` is the response to check: the result of a command, or an action, which runs on a fork.
 - `start` is the starting state, for the expectations that compare with it. A task's cluster knows its own.
 - An unmet expectation raises `expect.ExpectationError`, which is an `AssertionError` that says what was found. If the
@@ -46,18 +68,35 @@ expect.rejected(cluster, of={"kubectl": "create deployment web --image=httpd"}, 
 
 def page() -> str:
     """Return the text of the page."""
-    tables = [_section("Expectations", is_action=False), _section("Actions", is_action=True)]
-    return "\n\n".join([_OPENING, *tables, _IN_PYTHON]) + "\n"
+    offered = [word for word, record in sorted(KEYWORDS.items()) if record.example]
+    everyday = _table({example_call(word): word for word in EVERYDAY})
+    others = _table(_in_yaml([word for word in offered if not KEYWORDS[word].is_action and word not in EVERYDAY]))
+    actions = _table(_in_yaml([word for word in offered if KEYWORDS[word].is_action]))
+    sections = ["## For everyday use", everyday, _IN_PYTHON, "## Other expectations", _OTHERS, others]
+    return "\n\n".join([_OPENING, *sections, _IN_YAML, actions]) + "\n"
 
 
-def _section(title: str, *, is_action: bool) -> str:
+def _in_yaml(words: list[str]) -> dict[str, str]:
+    return {f"{word}: {KEYWORDS[word].example}": word for word in words}
+
+
+def _table(examples: dict[str, str]) -> str:
     rows = ["| Example | Meaning |", "|---|---|"]
-    for word, record in sorted(KEYWORDS.items()):
-        if record.example and record.is_action == is_action:
-            example = record.example.replace("|", r"\|")
-            rows.append(f"| `{word}: {example}` | {' '.join(record.meaning.split())} |")
-    return "\n\n".join([f"## {title}", "\n".join(rows)])
+    for example, word in examples.items():
+        rows.append(f"| `{example.replace('|', r'\|')}` | {' '.join(KEYWORDS[word].meaning.split())} |")
+    return "\n".join(rows)
+
+
+def stub() -> str:
+    """Return the signature and the meaning of each function of `k8scourse.expect`."""
+    functions = []
+    for name, function in sorted(expect_functions().items()):
+        signature = re.sub(r"(\w+\.)+(?=[A-Z])", "", str(inspect.signature(function)))
+        meaning = (function.__doc__ or "").partition("\n\nRaises:")[0].replace("\\", "\\\\")
+        functions.append(f"def {name}{signature}:\n" + textwrap.indent(f'"""{meaning}\n"""', "    "))
+    return "\n".join([_STUB_OPENING, "", *functions]) + "\n"
 
 
 if __name__ == "__main__":
     PAGE.write_text(page(), encoding="utf-8")
+    STUB.write_text(stub(), encoding="utf-8")
