@@ -117,4 +117,5 @@ def _denials(cluster: BaseCluster, pod: Object, sent: Sequence[SentRequest]) -> 
     for request in reversed(requests):
         if not cluster.view.authorizer.authorize(account.user, request).allowed:
             lead = f"The Pod {pod['metadata']['name']} uses the {account}, which may not {describe_request(request)}."
-            yield follow(cluster, denial_reason(cluster.view.policy, account.user, request))._replace(lead=lead)
+            denial = follow(cluster, denial_reason(cluster.view.policy, account.user, request))
+            yield denial._replace(severity=Severity.WARNING, lead=lead)

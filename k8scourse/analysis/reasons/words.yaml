@@ -1150,6 +1150,9 @@ data_source_ref_dropped: {cause: "the API server dropped spec.dataSourceRef, so 
 
 THE SETTING BEHIND AN ERROR, AFTER THE WORDS "THE CONTAINER": {}
 no_index_page: {cause: "has no index.html in the requested directory of {root}; a volume there hides the image's files"}
+lost_and_found:
+  cause: "finds the directory `lost+found` in {path}, because a newly formatted disk has one"
+  remedy: Mount a `subPath` of the volume.
 chown_refused:
   cause: "cannot change owners: that requires root with the CHOWN capability"
   remedy: Use fsGroup instead of chown.

@@ -45,6 +45,12 @@ def _known_errors(processes: Processes, target: Target, error: str) -> Iterator[
     found = re.search(r"Name:\s+(([\w-]+)\.\S+)", error)
     if found and f"can't find {found[2]}.svc." in error:
         yield "nslookup_searches", {"full_name": found[1]}
+    if (
+        "data directory has files in it" in error
+        and (server := processes.image(spec).server)
+        and server.empty_directory
+    ):
+        yield "lost_and_found", {"path": server.empty_directory[1]}
     if "to rootfs at" in error:
         yield "directory_on_file", {}
     if "sysctl: error setting key" in error:

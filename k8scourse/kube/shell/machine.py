@@ -11,7 +11,7 @@ from typing import NamedTuple, Protocol
 from k8scourse.kube.component_helpers.http_messages import Effect
 from k8scourse.kube.machinery.unknown import Unknown
 from k8scourse.kube.shell.assumed import Assumed, Kind
-from k8scourse.kube.shell.filesystem import NOT_FOUND, FileSystem, file_error
+from k8scourse.kube.shell.filesystem import NOT_DIRECTORY, NOT_FOUND, FileSystem, file_error
 from k8scourse.kube.shell.limits import Budget
 from k8scourse.kube.shell.paths import absolute, is_within
 from k8scourse.kube.shell.process import READ, SEARCH, WRITE, Demand, Identity, MountedDisk, VisibleProcess, file_sizes
@@ -290,6 +290,8 @@ class Machine:
         else:
             with self._access(path) as full:
                 node = self.find(path)
+                if isinstance(node, File) and path.endswith(("/", "/.")):
+                    raise file_error(NOT_DIRECTORY, path)
                 if node is not None and not self.identity.may(READ, node):
                     raise file_error("Permission denied", path)
                 if isinstance(node, File) and node.content is None and node.size and self.is_container:

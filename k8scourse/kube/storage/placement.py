@@ -125,7 +125,8 @@ def volume_out_of_reach(claims: Iterable[Object], node: Object, storage: Storage
         elif _find_matching_volume(claim, node, storage, set()) is None and _check_provision(claim, node, storage):
             for _, volume in sorted(storage.unbound_volumes(class_of(claim), key_of(claim)).items()):
                 properties, whose = volume_properties(volume), claim_ref_target(volume, claim)
-                if first_obstacle(properties, claim_requirements(claim), whose, reachable=False) is BindingRule.NODE:
+                fits_elsewhere = first_obstacle(properties, claim_requirements(claim), whose, reachable=True) is None
+                if fits_elsewhere and not can_access_volume(node, volume):
                     return volume
     return None
 

@@ -130,6 +130,12 @@ cases:
   chown_refused:
     script: "box 'command: [sh, -c, \"chown 5 /a && sleep 1d\"], volumeMounts: [{name: a, mountPath: /a}]' 'securityContext: {runAsUser: 7}, volumes: [{name: a, emptyDir: {}}]'"
     cure: "pods 'securityContext: {fsGroup: 5}, containers: [{name: box, command: [sh, -c, \"touch /a/b && sleep 1d\"]}]'"
+  lost_and_found:
+    script: |
+      disk; workload Deployment 'strategy: {type: Recreate},' 'volumes: [{name: a, persistentVolumeClaim: {claimName: data}}]' 'volumeMounts: [{name: a, mountPath: /var/lib/mysql}]'
+      kubectl set env deployment/web MYSQL_ROOT_PASSWORD=a; kubectl set image deployment/web '*=mysql:5.7'; sleep 120
+    cure: >-
+      kubectl patch deployment web --type=json -p '[{"op": "add", "path": "/spec/template/spec/containers/0/volumeMounts/0/subPath", "value": "db"}]'
   program_has_spaces: {script: "box 'command: [sleep 1d]'", cure: "fix 'command: [sleep, 1d]'"}
   argument_has_spaces: {script: "box 'command: [tail, -f, /etc/hostname /etc/hosts]'", cure: "fix 'command: [tail, -f, /etc/hostname, /etc/hosts]'"}
   nslookup_searches:

@@ -60,6 +60,7 @@ def run(container: dict[str, Any], **spec: Any) -> Cluster:
         ({"image": "postgres:18", **database("/var/lib/postgresql/data")}, "in 18+"),
         ({"image": "postgres:17", **database("/var/lib/postgresql/data")}, "not empty"),
         ({"image": "mysql:5.7", **database("/var/lib/mysql")}, "has files in it"),
+        ({"image": "mysql:5.7", **database("/var/lib/mysql")}, "`lost+found` in /var/lib/mysql"),
         ({"image": "redis:6", "securityContext": {"capabilities": {"drop": ["ALL"]}}}, "failed switching"),
         ({"image": "redis", "args": ["--appendonly", "yes"], **database("/data"), **USER}, "fsGroup"),
         ({"command": ["/s/run.sh"], "volumeMounts": [{"name": "s", "mountPath": "/s"}]}, "defaultMode"),
@@ -144,3 +145,30 @@ def test_hpa_names_the_workload_that_shares_its_selector() -> None:
 def test_retired_distroless_runtime_can_be_pulled() -> None:
     assert not Cluster().build("FROM gcr.io/distroless/nodejs18-debian11", {}).error
     assert Cluster().build("FROM gcr.io/distroless/nodejs19-debian11", {}).error
+
+
+@pytest.mark.parametrize(("mode", "blames_affinity"), [("ReadWriteMany", False), ("ReadWriteOnce", True)])
+def test_the_affinity_of_a_volume_is_blamed_only_if_the_volume_fits_otherwise(mode: str, blames_affinity: bool) -> None:
+    cluster = Cluster(nodes=2)
+    cluster.kubectl("cordon n1")
+    cluster.apply("""
+    {apiVersion: storage.k8s.io/v1, kind: StorageClass, metadata: {name: local},
+     provisioner: kubernetes.io/no-provisioner, volumeBindingMode: WaitForFirstConsumer}""")
+    term = {"matchExpressions": [{"key": "kubernetes.io/hostname", "operator": "In", "values": ["n1"]}]}
+    disk = {"local": {"path": "/mnt/a"}, "nodeAffinity": {"required": {"nodeSelectorTerms": [term]}}}
+    specs = {
+        "PersistentVolume": {"accessModes": [mode], "capacity": {"storage": "1Gi"}, **disk},
+        "PersistentVolumeClaim": {"accessModes": ["ReadWriteOnce"], "resources": {"requests": {"storage": "1Gi"}}},
+    }
+    for kind, spec in specs.items():
+        spec["storageClassName"] = "local"
+        cluster.apply({"apiVersion": "v1", "kind": kind, "metadata": {"name": "a"}, "spec": spec})
+    volume = {"name": "a", "persistentVolumeClaim": {"claimName": "a"}}
+    pod = {"containers": [{"name": "a", "image": "nginx"}], "volumes": [volume]}
+    cluster.apply({"apiVersion": "v1", "kind": "Pod", "metadata": {"name": "a"}, "spec": pod})
+    cluster.run("30s")
+    assert ("node affinity of the volume" in str(cluster.explain("pod/a"))) == blames_affinity
+
+
+def test_a_file_with_a_trailing_slash_cannot_be_read() -> None:
+    assert "Not a directory" in str(run({"command": ["cat", "/etc/hostname/"]}).explain("pod/p"))

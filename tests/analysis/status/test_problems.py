@@ -139,3 +139,11 @@ def test_pods_that_wait_for_different_claims_have_different_causes() -> None:
     for problem in status.problems:
         assert all(target.partition("/")[2] in problem.text for target in problem.targets)
     assert str(status).startswith("Broken:")
+
+
+def test_a_pod_whose_requests_to_the_api_are_forbidden_is_not_listed_as_fine() -> None:
+    cluster = Cluster(nodes=1)
+    cluster.shell("kubectl run sync --image=bitnami/kubectl --command -- sh -c 'kubectl get pods; sleep 1d'; sleep 30")
+    (problem,) = cluster.status().problems
+    assert problem.targets == ("pod/sync",)
+    assert "may not list pods" in problem.text
