@@ -1,12 +1,14 @@
 """How a series of requests is divided among the workloads behind a Gateway, an Ingress or a Service."""
 
-from collections.abc import Mapping
+import re
+from collections.abc import Iterator, Mapping
 from typing import TYPE_CHECKING, NamedTuple
 from urllib.parse import urlsplit
 
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.networking.addresses import key_of
 from k8scourse.kube.networking.gateway.attachment import address_of, parent_of
+from k8scourse.kube.networking.ingress_nginx import pattern_matches
 from k8scourse.kube.networking.objects import GATEWAYS, HTTP_ROUTES
 from k8scourse.kube.networking.request_trace import RequestTrace
 from k8scourse.kube.networking.url import DEFAULT_PORTS
@@ -17,6 +19,7 @@ if TYPE_CHECKING:
 REQUESTS = 100
 """The length of a series, so that each count is also a percentage."""
 MAX_PROBES = 6
+_REGEX_SYNTAX = re.compile(r"\.?[*+?]|[(\[{|$\\]")
 
 
 class Probe(NamedTuple):
@@ -61,6 +64,29 @@ def destination(trace: RequestTrace) -> str:
     metadata = trace.server[0]["metadata"]
     workload = metadata.get("generateName", metadata["name"]).removesuffix("-")
     return workload.removesuffix(f"-{metadata.get('labels', {}).get('pod-template-hash')}")
+
+
+def ingress_requests(ingress: Object) -> Iterator[tuple[str, Object]]:
+    """Yield each backend of an Ingress after a URL that leads to it, which is "" if none is known."""
+    spec = ingress["spec"]
+    secured = {host for entry in spec.get("tls") or () for host in entry.get("hosts") or ()}
+    if spec.get("defaultBackend"):
+        yield "http://example.com/", spec["defaultBackend"]
+    for rule in spec.get("rules") or ():
+        host = rule.get("host") or "example.com"
+        origin = f"{'https' if host in secured else 'http'}://{host.replace('*', 'www')}"
+        for entry in (rule.get("http") or {}).get("paths") or ():
+            path = _path_to_request(entry.get("path") or "/")
+            yield path and f"{origin}{path}", entry["backend"]
+
+
+def _path_to_request(rule_path: str) -> str:
+    """Return a path that a rule is meant for, or "" if none is known. Nobody requests a regular expression itself."""
+    syntax = _REGEX_SYNTAX.search(rule_path)
+    if syntax is None:
+        return rule_path
+    start = rule_path[: syntax.start()]
+    return start if pattern_matches(rule_path, start) else ""
 
 
 def route_probes(cluster: BaseCluster) -> list[Probe]:

@@ -993,7 +993,8 @@ class BaseCluster:
         return kubelet.notes.history if kubelet else ()
 
     def _surroundings(self, place: Place) -> Surroundings:
-        return Surroundings(place, [addon.name for addon in self.internals.addons])
+        coverage = self.internals.coverage
+        return Surroundings(place, [addon.name for addon in self.internals.addons], coverage and coverage.unknown_kind)
 
     def _run_etcd_tool(self, name: str, words: list[str], stdin: str, machine: Machine) -> Output:
         """Run etcdctl or etcdutl for a shell on *machine*."""

@@ -1,9 +1,11 @@
 """What to do when a tutorial's command needs the internet, a machine or a local cluster's tool."""
 
-from collections.abc import Collection, Sequence
+from collections.abc import Callable, Collection, Sequence
 from dataclasses import dataclass
 from enum import Enum
 from posixpath import basename
+
+from k8scourse.kube.machinery.unknown import Unknown
 
 
 class Place(Enum):
@@ -57,6 +59,8 @@ class Surroundings:
 
     place: Place = Place.PYTHON
     addons: Collection[str] = ()
+    unknown_kind: Callable[[str, str], Unknown | None] | None = None
+    """On a copy, why the real cluster may serve a kind or resource that the copy does not, given its API group."""
 
     def instead_of_download(self, url: str, *, is_offline: bool = True) -> str:
         """Return the sentences that say how to go on without the file at *url*."""

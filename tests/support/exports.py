@@ -6,7 +6,11 @@ from functools import cache
 from pathlib import Path
 from typing import Any
 
+import yaml
+
 from k8scourse import Cluster
+from k8scourse.cluster.export.loading import samples
+from k8scourse.cluster.export.messages import without_messages
 from k8scourse.cluster.export.reading import ignore_progress, read_export
 
 Object = dict[str, Any]
@@ -129,6 +133,12 @@ def exported(cluster: Cluster | None = None, kinds: str = KINDS, scope: str = "-
     items = Items(json.loads(output.stdout)["items"])
     items.log = output.stderr
     return items
+
+
+def sample_listing() -> Object:
+    """Return the list in the recorded export, without kubectl's log."""
+    text = samples()["print-lab"].read_text("utf-8")
+    return yaml.load(without_messages(text, set(), set()), yaml.CSafeLoader)
 
 
 def as_file(items: list[Any]) -> bytes:

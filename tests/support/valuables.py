@@ -5,11 +5,10 @@ import json
 import re
 import zipfile
 from base64 import b64encode
-from importlib.resources import files
 from pathlib import Path
 from typing import Any
 
-import yaml
+from tests.support.exports import sample_listing
 
 _PLANTED = re.compile(r"planted-[\w-]+|cGxhbnRlZC[\w+/]+")
 """Every planted value begins in the same way, also in Base64."""
@@ -49,7 +48,7 @@ PROJECT = {
 
 def export() -> dict[str, Any]:
     """Return the recorded export, with passwords in the workload `orders`, in a Secret, a ConfigMap and an Event."""
-    listing = yaml.safe_load((files("k8scourse.cluster.export") / "recorded/print-lab.yaml").read_text("utf-8"))
+    listing = sample_listing()
     variables = [
         {"name": "DB_PASSWORD", "value": "planted-export-variable"},
         {"name": "DATABASE_URL", "value": "postgres://app:planted-url@db.corp.example/orders"},

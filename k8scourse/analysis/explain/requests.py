@@ -1,6 +1,5 @@
 """Traces requests to an object. Whatever `explain` says about traffic, including "healthy", comes from here."""
 
-import re
 from collections.abc import Iterable, Iterator
 from http import HTTPStatus
 from itertools import chain
@@ -21,7 +20,6 @@ from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.reasons import Code, subject_of
 from k8scourse.kube.networking.addresses import address_of, balancer_addresses, source_ranges
 from k8scourse.kube.networking.ingress_entry import ingresses_of
-from k8scourse.kube.networking.ingress_nginx import pattern_matches
 from k8scourse.kube.networking.policies.verdict import NO_RULE, Connection, DirectionVerdict
 from k8scourse.kube.networking.request import EXTERNAL_CLIENTS, OUTSIDE, WORKSTATION
 from k8scourse.kube.networking.request_trace import RequestTrace
@@ -33,7 +31,6 @@ if TYPE_CHECKING:
 
 _MIN_REQUESTS = 12
 """How many requests are sent to tell which share of them fails."""
-_REGEX_SYNTAX = re.compile(r"\.?[*+?]|[(\[{|$\\]")
 _DEPEND_ON_CLIENT = (Code.POLICY_DROPS, Code.POLICY_DROPS_DNS, Code.NAME_NOT_RESOLVED, Code.REQUEST_STOPPED)
 
 
@@ -248,19 +245,11 @@ def _depends_on_client(why: Reason | None) -> bool:
 
 def ingress_findings(cluster: BaseCluster, ingress: Object) -> Iterator[Finding | Reached]:
     """Yield how requests for the paths of an Ingress end."""
-    spec = ingress["spec"]
-    secured = {host for entry in spec.get("tls") or () for host in entry.get("hosts") or ()}
-    urls = ["http://example.com/"] if spec.get("defaultBackend") else []
-    for rule in spec.get("rules") or ():
-        host = rule.get("host") or "example.com"
-        origin = f"{'https' if host in secured else 'http'}://{host.replace('*', 'www')}"
-        for entry in (rule.get("http") or {}).get("paths") or ():
-            if path := _path_to_request(entry.get("path") or "/"):
-                urls.append(f"{origin}{path}")
-            elif service := backend_service(cluster, ingress, entry["backend"]):
-                yield from (one for one in service_findings(cluster, service) if isinstance(one, Finding))
-    for url in urls:
-        yield from _from_outside(cluster, url, _traces_through(cluster, ingress, url))
+    for url, backend in traffic.ingress_requests(ingress):
+        if url:
+            yield from _from_outside(cluster, url, _traces_through(cluster, ingress, url))
+        elif service := backend_service(cluster, ingress, backend):
+            yield from (one for one in service_findings(cluster, service) if isinstance(one, Finding))
 
 
 def _traces_through(cluster: BaseCluster, ingress: Object, url: str) -> list[RequestTrace]:
@@ -275,15 +264,6 @@ def _traces_through(cluster: BaseCluster, ingress: Object, url: str) -> list[Req
     in_turn = [cluster.view.trace(url, OUTSIDE, turn) for turn in range(max(len(pods), _MIN_REQUESTS))]
     # With session affinity, one client's requests all go to the same Pod.
     return in_turn if any(trace.why for trace in in_turn) else [*in_turn, *aimed]
-
-
-def _path_to_request(rule_path: str) -> str:
-    """Return a path that a rule is meant for, or "" if none is known. Nobody requests a regular expression itself."""
-    syntax = _REGEX_SYNTAX.search(rule_path)
-    if syntax is None:
-        return rule_path
-    start = rule_path[: syntax.start()]
-    return start if pattern_matches(rule_path, start) else ""
 
 
 def route_findings(cluster: BaseCluster, route: Object) -> Iterator[Finding | Reached]:

@@ -3,6 +3,7 @@
 from collections.abc import Hashable, Iterable, Iterator, Sequence
 from typing import TYPE_CHECKING
 
+from k8scourse.analysis.explain.requests import ingress_findings
 from k8scourse.analysis.explain.sent_requests import refused_requests
 from k8scourse.analysis.reasons.causes import cause_key, cause_of
 from k8scourse.analysis.reasons.links import Finding, follow, open_findings
@@ -14,6 +15,7 @@ from k8scourse.kube.component_helpers.pod_status import pod_condition
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.reasons import Code, subject_of
+from k8scourse.kube.networking.ingress_entry import simulated_ingresses
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
@@ -126,6 +128,10 @@ def _of_nodes(cluster: BaseCluster) -> Iterator[Entry]:
 
 def _of_other_objects(cluster: BaseCluster, namespace: str) -> Iterator[Entry]:
     """Yield the problems of a copy's other objects. It has too many to explain each."""
+    for ingress in simulated_ingresses(cluster.view.informers, namespace):
+        findings = ingress_findings(cluster, ingress)
+        for finding in _most_serious(one for one in findings if isinstance(one, Finding))[:1]:
+            yield _entry(cluster, target_of(subject_of(ingress)), finding)
     for resource in _OTHER_RESOURCES:
         for obj in cluster.view.informers.list(resource, namespace):
             target = target_of(subject_of(obj))

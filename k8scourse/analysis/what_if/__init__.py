@@ -5,5 +5,5 @@
 `trial` makes the change and runs the probes: `harms` (serving Pods), `control_plane`, `connections`, `permissions` and
 `data_loss`. The last one, `status.comparison`, is in a higher layer, so the caller passes it. `rehearsal`, `races` and
 `settings` find what is only at risk. A probe reads through a `Side`, which notices when the copy of a real cluster
-lacks the answer. `impact` is the result, and `report` words it.
+lacks the answer. `assumptions` words what the kubelet has assumed. `impact` is the result, and `report` words it.
 """

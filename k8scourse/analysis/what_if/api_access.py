@@ -1,6 +1,7 @@
 """Finds what the workloads lose whose ServiceAccount has a binding, and which therefore need the API server."""
 
 from collections.abc import Container, Iterator, Mapping
+from functools import cache
 
 from k8scourse.analysis.access.subjects import GROUP, SERVICE_ACCOUNT, Subject
 from k8scourse.analysis.pod_names import pod_key
@@ -8,7 +9,6 @@ from k8scourse.analysis.what_if.dependencies import cause_text
 from k8scourse.analysis.what_if.impact import API_SERVER, ConnectionChange, Risk
 from k8scourse.analysis.what_if.sides import Side
 from k8scourse.analysis.what_if.timeline import SETTINGS
-from k8scourse.analysis.workloads import is_in_service
 from k8scourse.kube.apiserver.authorization.covering import AtomicPermission, covers
 from k8scourse.kube.apiserver.authorization.policy import Grant
 from k8scourse.kube.apiserver.custom_resources.versions import DEFINITIONS
@@ -19,15 +19,21 @@ from k8scourse.kube.machinery.reasons import subject_of
 from k8scourse.kube.networking.objects import SLICES
 
 
-def lost_api_access(before: Side, after: Side, namespaces: Container[str]) -> Iterator[ConnectionChange]:
-    """Yield the workloads in *namespaces* whose request to it fails only with the change."""
-    for subject, pods in after.pods.items():
-        client = next(filter(is_in_service, reversed(pods)), None) if subject[1] in namespaces else None
-        if client and _grants(after, client) and (cause := _failure(after, client)):
-            earlier = next(filter(is_in_service, reversed(before.pods.get(subject, ()))), None)
-            # The API server remembers a request, so the cluster itself must not get one.
-            if not (earlier and _grants(before, earlier) and _failure(before.fork(), earlier)):
-                yield ConnectionChange(subject, API_SERVER, 443, False, "`KUBERNETES_SERVICE_HOST`", cause)
+def lost_api_access(before: Side, after: Side, restricted: Container[str]) -> Iterator[ConnectionChange]:
+    """Yield the workloads whose request to it fails only with the change. Gaps matter in *restricted* namespaces."""
+    # The API server remembers a request, so the clusters themselves must not get one.
+    fork = cache(lambda side: side.cluster.fork())
+
+    def failure(side: Side, subject: tuple[str, str, str]) -> str:
+        gaps = side.gaps if subject[1] in restricted else []
+        client = side.client(subject)
+        if client is None or not _grants(Side(side.cluster, side.pods, gaps), client):
+            return ""
+        return _failure(Side(fork(side), side.pods, gaps), client)
+
+    for subject in after.pods:
+        if (cause := failure(after, subject)) and not failure(before, subject):
+            yield ConnectionChange(subject, API_SERVER, 443, False, "`KUBERNETES_SERVICE_HOST`", cause)
 
 
 def missing_objects(after: Side, deleted: Mapping[str, list[Object]]) -> Iterator[Risk]:

@@ -6,14 +6,16 @@ ends. Whether any other directory matters is not known, so it is only listed.
 
 from collections.abc import Iterable, Iterator, Sequence
 
+from k8scourse.analysis.system_objects import is_system
 from k8scourse.analysis.what_if.impact import DataLoss
+from k8scourse.analysis.what_if.report import name_of
 from k8scourse.analysis.what_if.roles import stores_data
 from k8scourse.analysis.what_if.sides import Side
 from k8scourse.analysis.workloads import STATIC_POD
 from k8scourse.kube.apiserver.custom_resources.versions import DEFINITIONS
 from k8scourse.kube.component_helpers.pod_references import claim_names
 from k8scourse.kube.component_helpers.pod_status import is_terminating
-from k8scourse.kube.images.behavior import image_of
+from k8scourse.kube.images.behavior import image_for, image_of
 from k8scourse.kube.images.listening import volume_at
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.kubelet.written_files import Mount, container_files, disk_mounts, writable_layer
@@ -35,6 +37,28 @@ def lost_files(before: Side, after: Side) -> Iterator[DataLoss]:
         if subject[0] in ("Job", STATIC_POD) or pods is after.pods.get(subject):
             continue
         yield from _lost_files_of(before, after, subject)
+
+
+def data_notes(before: Side, after: Side) -> Iterator[str]:
+    """Yield what is not known about the data of the programs whose Pods end, or become more."""
+    ended, added = [], []
+    for subject in {**before.pods, **after.pods} if before.pods is not after.pods else ():
+        old, new = ([pod for pod in side.pods.get(subject, ()) if _runs(pod)] for side in (before, after))
+        if subject[0] not in ("Job", STATIC_POD) and old != new and _may_keep_data(after, (old or new)[0]):
+            uids = {pod["metadata"]["uid"] for pod in new}
+            ended += [name_of(subject)] if any(pod["metadata"]["uid"] not in uids for pod in old) else []
+            added += [name_of(subject)] if len(new) > max(len(old), 1) else []
+    if ended:
+        yield f"The files in a container end with its Pod, so any data outside a volume is lost: {', '.join(ended)}."
+    if added:
+        yield f"The simulator does not know whether the replicas of {', '.join(added)} share their data."
+
+
+def _may_keep_data(side: Side, pod: Object) -> bool:
+    """Return False if the simulator knows all that a Pod writes: it runs the shop, a web server or an addon."""
+    images = (image_for(container, side.cluster.view.config.images) for container in pod["spec"]["containers"])
+    is_addon = is_system(pod) and not side.cluster.view.config.copy
+    return not (is_addon or all(image.application or image.root for image in images))
 
 
 def _lost_files_of(before: Side, after: Side, subject: Subject) -> Iterator[DataLoss]:

@@ -13,9 +13,7 @@ from k8scourse.analysis.what_if.impact import ConnectionChange
 from k8scourse.analysis.what_if.refusals import finding_text
 from k8scourse.analysis.what_if.report import name_of
 from k8scourse.analysis.what_if.sides import Side
-from k8scourse.analysis.workloads import is_in_service, owner_of
 from k8scourse.cluster.credentials.names import is_credential
-from k8scourse.kube.component_helpers.endpoints import selects
 from k8scourse.kube.component_helpers.services import HEADLESS
 from k8scourse.kube.kubelet.runtime import all_containers
 from k8scourse.kube.kubelet.sources import decoded_data, used_by_environment, used_by_volume
@@ -24,6 +22,7 @@ from k8scourse.kube.machinery.reasons import Code, subject_of
 from k8scourse.kube.machinery.unknown import Unknown
 from k8scourse.kube.networking import dns
 from k8scourse.kube.networking.public_names import is_public
+from k8scourse.kube.networking.service_routing import turns_to_workloads
 from k8scourse.kube.networking.url import DEFAULT_PORTS
 from k8scourse.simulation.journal import Reason, Subject
 
@@ -50,21 +49,14 @@ class Address(NamedTuple):
 
 
 class Dependencies:
-    """Finds the addresses that Pods are given. A name counts if it is that of a Service on either side.
+    """Finds the addresses that Pods are given. A name counts if it is that of a Service on either side."""
 
-    Args:
-        before: The cluster without the change.
-        after: The one with it.
-        changed: The namespaces in which a request may fare differently, or None for all.
-    """
-
-    def __init__(self, before: Side, after: Side, changed: set[str] | None = None) -> None:
-        self._changed = changed
+    def __init__(self, before: Side, after: Side) -> None:
         self._before = before
         self._after = after
         self._informers = before.cluster.view.informers, after.cluster.view.informers
         self._names = {one["metadata"]["name"] for side in self._informers for one in side.list("services")}
-        self._attempts = cache(self._count_attempts)
+        self._turns = cache(turns_to_workloads)
         self.spare: set[Subject] = set()
         """The Services of single replicas that fail, but whose clients still reach another replica."""
 
@@ -78,15 +70,12 @@ class Dependencies:
         before, after = self._before, self._after
         old, new = self._informers
         has_same_settings = all(old.list(resource) == new.list(resource) for resource in _KINDS)
-        for subject, pods in after.pods.items():
-            client = next(filter(is_in_service, reversed(pods)), None)
+        for subject in after.pods:
+            client, earlier = after.client(subject), before.client(subject)
             if client is None:
                 continue
-            earlier = next(filter(is_in_service, reversed(before.pods.get(subject, ()))), None)
             had = self.of(before, earlier) if earlier else {}
             has = had if has_same_settings and client is earlier else self.of(after, client)
-            if has == had and not any(self._may_differ(subject[1], address) for address in has):
-                continue
             causes = {}
             for address in has:
                 failure = self._failure(after, client, address, is_new=address not in had)
@@ -142,13 +131,6 @@ class Dependencies:
                     return service
         return None
 
-    def _may_differ(self, client_namespace: str, address: Address) -> bool:
-        _, namespace, name = address.server
-        # Every request needs DNS, and an alias can lead to any namespace.
-        if self._changed is None or not self._changed.isdisjoint(("", "kube-system", client_namespace, namespace)):
-            return True
-        return "externalName" in (self._informers[1].get("services", name, namespace) or {}).get("spec", ())
-
     def _is_replica(self, address: Address) -> bool:
         _, namespace, name = address.server
         service = self._informers[1].get("services", name, namespace)
@@ -161,21 +143,13 @@ class Dependencies:
         if port_name and service and port_name not in _tcp_ports(service):
             return f"The Service has no port named `{port_name}`, so the SRV record `_{port_name}._tcp` does not exist."
         url = f"tcp://{name}.{namespace}:{port}" if kind else f"tcp://{name}:{port}"
-        for attempt in range(self._attempts(side, namespace, name)):
-            trace = side.cluster.view.trace(url, pod_key(client), attempt)
+        for turn in self._turns(side.cluster.view.informers, namespace, name):
+            trace = side.cluster.view.trace(url, pod_key(client), turn)
             side.depends_on(trace.unknown if is_new else None)
             # A preview may end in the moment in which the proxies still have a Pod that has just stopped.
             if trace.why and trace.why.code != Code.ENDPOINT_STALE:
                 return cause_text(side, trace.why)
         return ""
-
-    def _count_attempts(self, side: Side, namespace: str, name: str) -> int:
-        """Return after how many requests each workload behind a Service has had one."""
-        informers = side.cluster.view.informers
-        service = informers.get("services", name, namespace)
-        pods = informers.list("pods", namespace) if service else []
-        backends = [pod for pod in pods if service and selects(service, pod["metadata"].get("labels"))]
-        return len(backends) if len({owner_of(side.cluster, pod) for pod in backends}) > 1 else 1
 
 
 def _removed(had: Mapping[Address, str], has: Mapping[Address, str]) -> list[Address]:

@@ -1,48 +1,153 @@
 """Finds the Services, Ingresses and routes that stop answering. Their clients may be outside the cluster."""
 
-from collections.abc import Collection, Iterator
-from functools import partial
+from collections.abc import Callable, Iterator
+from dataclasses import replace
+from enum import IntEnum
+from functools import cache, partial
 from typing import TYPE_CHECKING
+from urllib.parse import urlsplit
 
 from k8scourse.analysis.reasons.causes import cause_of
 from k8scourse.analysis.reasons.links import follow
-from k8scourse.analysis.traffic import Probe, probes_of, send
+from k8scourse.analysis.traffic import ingress_requests, probes_of, send
 from k8scourse.analysis.what_if.impact import CLIENTS, ConnectionChange
 from k8scourse.analysis.what_if.refusals import finding_text
 from k8scourse.analysis.what_if.settings import configured_ports, declared_ports
-from k8scourse.analysis.what_if.sides import Side
-from k8scourse.analysis.workloads import is_in_service
-from k8scourse.kube.component_helpers.endpoints import find_port, selects
+from k8scourse.analysis.workloads import lost_nodes, serving_pods
+from k8scourse.kube.component_helpers.endpoints import find_port
+from k8scourse.kube.component_helpers.http_messages import HttpRequest
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.reasons import Code, subject_of
+from k8scourse.kube.networking.addresses import balancer_addresses
+from k8scourse.kube.networking.ingress_entry import controller_of, controller_pods, has_own_certificate
+from k8scourse.kube.networking.ingress_routing import class_of
+from k8scourse.kube.networking.nginx_settings import CONTROLLER
 from k8scourse.kube.networking.objects import HTTP_ROUTES, INGRESSES
+from k8scourse.kube.networking.request import OUTSIDE, Tracer
 from k8scourse.kube.networking.request_trace import RequestTrace
+from k8scourse.kube.networking.service_routing import targets_of, turns_to_workloads, usable
+from k8scourse.simulation.journal import Subject
 
 if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
 
 EXPOSED_TYPES = ("LoadBalancer", "NodePort")
+_ASSUMED_CONTROLLER = "Its controller is not simulated, and is assumed to connect from the namespace ingress-nginx."
 
 
-def closed_entrances(earlier: Side, later: Side, namespaces: Collection[str]) -> Iterator[ConnectionChange]:
-    """Yield the entrances in *namespaces* through which a request got before the change, and fails after it."""
-    before, after = earlier.cluster, later.cluster
-    for namespace in sorted(namespaces):
-        for service in earlier.objects("services", namespace):
-            for port in service["spec"].get("ports") or ():
-                url = f"{port['protocol'].lower()}://{service['metadata']['name']}.{namespace}:{port['port']}"
-                if port["protocol"] != "SCTP":
-                    yield from _compare(after, service, port["port"], before.view.trace(url), after.view.trace(url))
-                if cause := _wrong_port(before, after, service, port):
-                    yield ConnectionChange(CLIENTS, subject_of(service), port["port"], is_open=False, cause=cause)
-            if cause := _withdrawal(after, service):
-                yield ConnectionChange(CLIENTS, subject_of(service), None, is_open=False, cause=cause)
-        for resource, probes in ((INGRESSES, _ingress_probes), (HTTP_ROUTES, partial(probes_of, before))):
-            for obj in before.view.informers.list(resource, namespace):
-                for probe in probes(obj):
-                    old, new = (next(iter(send(cluster, probe, 1)), None) for cluster in (before, after))
-                    yield from _compare(after, obj, None, old, new)
-        yield from _lost_routes(before, after, namespace)
+class _Progress(IntEnum):
+    """How far a request gets. One that had an error before can still be stopped earlier."""
+
+    NOWHERE = 0
+    DROPPED = 1
+    ERROR_PAGE = 2
+    SUCCESS = 3
+
+
+class Entrances:
+    """Sends the same requests to every entrance of the cluster before a change, and of the one after it."""
+
+    def __init__(self, before: BaseCluster, after: BaseCluster) -> None:
+        self._before = before
+        self._after = after
+        self._had_controller, self._has_controller = (
+            bool(serving_pods(controller_pods(side.view.informers), lost_nodes(side))) for side in (before, after)
+        )
+        self.tested: dict[Subject, bool] = {}
+        """For each Service behind an Ingress, whether requests show if the policies admit its real controller."""
+
+    def closed(self) -> Iterator[ConnectionChange]:
+        """Yield the entrances through which a request gets less far with the change."""
+        before, after = self._before, self._after
+        for service in before.view.informers.list("services"):
+            ports = [port for port in service["spec"].get("ports") or () if port["protocol"] != "SCTP"]
+            causes = [(port["port"], self._of_port(service, port)) for port in ports]
+            for port, cause in (*causes, (None, _withdrawal(after, service))):
+                if cause:
+                    yield ConnectionChange(CLIENTS, subject_of(service), port, is_open=False, cause=cause)
+        for resource, probe in ((INGRESSES, self._of_ingress), (HTTP_ROUTES, self._of_route)):
+            # A new rule can take requests away from one that worked.
+            objects = {id(obj): obj for side in (before, after) for obj in side.view.informers.list(resource)}
+            for obj in objects.values():
+                if cause := next(filter(None, probe(obj)), ""):
+                    yield ConnectionChange(CLIENTS, subject_of(obj), None, is_open=False, cause=cause)
+
+    def _compare(self, request: Callable[[BaseCluster], list[RequestTrace]]) -> str:
+        """Return why a request gets less far with the change, or ""."""
+        new = min(request(self._after), key=_progress, default=None)
+        if _progress(new) is _Progress.SUCCESS:
+            return ""
+        if min(map(_progress, request(self._before)), default=_Progress.NOWHERE) <= _progress(new):
+            return ""
+        if new is None or new.why is None:
+            return "It no longer has that address."
+        return finding_text(cause_of(follow(self._after, new.why)))
+
+    def _of_port(self, service: Object, port: Object) -> str:
+        _, namespace, name = subject_of(service)
+
+        def from_inside(cluster: BaseCluster) -> list[RequestTrace]:
+            url = f"{port['protocol'].lower()}://{name}.{namespace}:{port['port']}"
+            traces = []
+            for turn in turns_to_workloads(cluster.view.informers, namespace, name):
+                trace = cluster.view.trace(url, attempt=turn)
+                response = trace.server and cluster.view.servers.respond(*trace.server, HttpRequest("GET", "/"))
+                traces.append(replace(trace, why=response.why) if response else trace)
+            # This client has no labels, so a policy is not expected to admit it.
+            return [replace(one, why=None) if _progress(one) is _Progress.DROPPED else one for one in traces]
+
+        def from_outside(cluster: BaseCluster) -> list[RequestTrace]:
+            addresses = balancer_addresses(cluster.view.informers.get("services", name, namespace) or service)
+            return [cluster.view.trace(f"tcp://{address}:{port['port']}", OUTSIDE) for address in addresses[:1]]
+
+        cause = _wrong_port(self._before, self._after, service, port) or self._compare(from_inside)
+        return cause or (self._compare(from_outside) if balancer_addresses(service) else "")
+
+    def _of_route(self, route: Object) -> Iterator[str]:
+        return (self._compare(partial(send, probe=probe)) for probe in probes_of(self._before, route))
+
+    def _of_ingress(self, ingress: Object) -> Iterator[str]:
+        before, after = self._before, self._after
+        controller = controller_of(before.view.informers, ingress)
+        is_simulated = controller == CONTROLLER and self._had_controller
+        if is_simulated and not self._has_controller:
+            yield "No Pod of its controller can serve."
+        for url, backend in ingress_requests(ingress):
+            service = "Service", subject_of(ingress)[1], (backend.get("service") or {}).get("name", "")
+            # A real controller may serve an Ingress that has no class.
+            request = cache(partial(_through_ingress, service, class_of(ingress) if controller is None else None))
+            is_tested = bool(url) and is_simulated and any(request(url, side)[0].server for side in (before, after))
+            self.tested[service] = is_tested and self.tested.get(service, True)
+            # The second request shows whether a rule still covers the pages below its path.
+            for page in (url, f"{url.rstrip('/')}/page") if url else ():
+                new = request(page, after)[0]
+                if cause := self._compare(partial(request, page)):
+                    is_assumed = _progress(new) is _Progress.DROPPED and not is_simulated
+                    yield f"{cause} {_ASSUMED_CONTROLLER}" if is_assumed else cause
+                first, last = request(page, before)[0].backend, new.backend
+                # An unknown program would seem to answer the requests that fall to it from a deleted rule.
+                if first and last and first.service == service[2] != last.service and first.rule != last.rule:
+                    yield f"Another rule would send {page} to the Service {last.service} in place of {first.service}."
+            host = urlsplit(url).hostname or ""
+            if has_own_certificate(before.view.informers, host) and not has_own_certificate(after.view.informers, host):
+                yield f"No Ingress would have a certificate for `{host}` any more."
+
+
+def _progress(trace: RequestTrace | None) -> _Progress:
+    if trace is None:
+        return _Progress.NOWHERE
+    # A preview may end in the moment in which the proxies still have a Pod that has just stopped.
+    if trace.why is None or trace.why.code == Code.ENDPOINT_STALE:
+        return _Progress.SUCCESS
+    if trace.server or trace.code in (401, 403):
+        return _Progress.ERROR_PAGE
+    return _Progress.DROPPED if trace.why.code == Code.POLICY_DROPS else _Progress.NOWHERE
+
+
+def _through_ingress(service: Subject, assumed_class: str | None, url: str, cluster: BaseCluster) -> list[RequestTrace]:
+    view = cluster.view
+    tracer = partial(Tracer, view.informers, view.servers, OUTSIDE, url, assumed_class=assumed_class)
+    return [tracer(network=view.network, turn=one).trace() for one in turns_to_workloads(view.informers, *service[1:])]
 
 
 def _withdrawal(after: BaseCluster, service: Object) -> str:
@@ -59,7 +164,7 @@ def _wrong_port(before: BaseCluster, after: BaseCluster, service: Object, port: 
     _, namespace, name = subject_of(service)
     changed = after.view.informers.get("services", name, namespace) or {"spec": {}}
     new_port = next((one for one in changed["spec"].get("ports") or () if one["port"] == port["port"]), None)
-    old_pod, new_pod = _backend(before, service), _backend(after, changed) if new_port else None
+    old_pod, new_pod = _backend(before, service, port), new_port and _backend(after, changed, new_port)
     if not (old_pod and new_pod and new_port):
         return ""
     old, new = old_pod["spec"]["containers"], new_pod["spec"]["containers"]
@@ -67,63 +172,12 @@ def _wrong_port(before: BaseCluster, after: BaseCluster, service: Object, port: 
     if target in configured_ports(new) or all(after.view.servers.ports(one) is not None for one in new):
         return ""
     if target in configured_ports(old) and configured_ports(new):
-        return (
-            f"The Service forwards to port {target}, but the program is now told to use {min(configured_ports(new))}."
-        )
+        return f"The Service forwards to port {target}, but its program is told to use {min(configured_ports(new))}."
     if target and target != find_port(old_pod, port) and target not in declared_ports(new):
         return f"Its `targetPort` is now {target}, and no setting of its Pods suggests that they listen there."
     return ""
 
 
-def _backend(cluster: BaseCluster, service: Object) -> Object | None:
-    pods = reversed(cluster.view.informers.list("pods", service["metadata"]["namespace"]))
-    return next((pod for pod in pods if selects(service, pod["metadata"].get("labels")) and is_in_service(pod)), None)
-
-
-def _lost_routes(before: BaseCluster, after: BaseCluster, namespace: str) -> Iterator[ConnectionChange]:
-    """Compare the rules of Ingresses, because no request can be traced without a host or a simulated controller."""
-    remaining = {
-        route for ingress in after.view.informers.list(INGRESSES, namespace) for route in _routes(after, ingress)
-    }
-    for ingress in before.view.informers.list(INGRESSES, namespace):
-        for _, route in [route for route in _routes(before, ingress) if route not in remaining][:1]:
-            cause = f"No Ingress of its class would have {route} any more."
-            yield ConnectionChange(CLIENTS, subject_of(ingress), None, is_open=False, cause=cause)
-
-
-def _routes(cluster: BaseCluster, ingress: Object) -> Iterator[tuple[str | None, str]]:
-    """Yield the class of an Ingress with each thing that it offers, and for which the Service or the Secret exists."""
-    spec, namespace = ingress["spec"], ingress["metadata"]["namespace"]
-    backends = [("other requests", spec.get("defaultBackend") or {})]
-    for rule in spec.get("rules") or ():
-        paths = (rule.get("http") or {}).get("paths") or ()
-        backends += [(f"`{rule.get('host', '')}{path.get('path') or '/'}`", path["backend"]) for path in paths]
-    for requests, backend in backends:
-        target = backend.get("service") or {}
-        service = cluster.view.informers.get("services", target.get("name", ""), namespace)
-        for port in service["spec"].get("ports") or () if service else ():
-            if target["port"] in ({"number": port["port"]}, {"name": port.get("name")}):
-                yield spec.get("ingressClassName"), f"a working rule for {requests}"
-    for entry in spec.get("tls") or ():
-        if cluster.view.informers.get("secrets", entry.get("secretName", ""), namespace):
-            yield from (
-                (spec.get("ingressClassName"), f"a certificate for `{host}`") for host in entry.get("hosts") or ()
-            )
-
-
-def _ingress_probes(ingress: Object) -> Iterator[Probe]:
-    for rule in ingress["spec"].get("rules") or ():
-        for path in (rule.get("http") or {}).get("paths") or () if rule.get("host") else ():
-            yield Probe(f"http://{rule['host'].replace('*', 'www')}{path.get('path') or '/'}", {})
-
-
-def _compare(
-    after: BaseCluster, obj: Object, port: int | None, old: RequestTrace | None, new: RequestTrace | None
-) -> Iterator[ConnectionChange]:
-    # A Service is tried by a client without labels, which a policy is not expected to admit.
-    ignored = (Code.ENDPOINT_STALE, Code.POLICY_DROPS) if port else (Code.ENDPOINT_STALE,)
-    was_open, is_open = (trace is not None and (not trace.why or trace.why.code in ignored) for trace in (old, new))
-    if was_open and not is_open:
-        why = None if new is None else new.why
-        cause = finding_text(cause_of(follow(after, why))) if why else "Its Gateway has no address."
-        yield ConnectionChange(CLIENTS, subject_of(obj), port, is_open=False, cause=cause)
+def _backend(cluster: BaseCluster, service: Object, port: Object) -> Object | None:
+    pods = [target.pod for target in usable(targets_of(cluster.view.informers, service, port)) if target.pod]
+    return cluster.view.informers.get("pods", pods[-1][1], pods[-1][0]) if pods else None

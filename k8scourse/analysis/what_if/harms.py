@@ -12,6 +12,7 @@ from k8scourse.analysis.what_if.roles import quorum_evidence
 from k8scourse.analysis.what_if.sides import Side
 from k8scourse.analysis.what_if.timeline import Span, Timeline
 from k8scourse.analysis.workloads import (
+    RESOURCES,
     STATIC_POD,
     Workload,
     is_in_service,
@@ -24,7 +25,6 @@ from k8scourse.analysis.workloads import (
 from k8scourse.kube.component_helpers.pod_status import is_terminating, pod_condition
 from k8scourse.kube.machinery.objects import Object, controller_of
 from k8scourse.kube.machinery.reasons import Code
-from k8scourse.kube.machinery.unknown import Unknown
 from k8scourse.simulation.journal import Reason, Subject
 
 _FINE = ("up", "idle")
@@ -163,7 +163,12 @@ class WorkloadComparison:
     ) -> tuple[Workload, str]:
         """Return the workload, whose state is unknown if only the real cluster can tell, and the cause of its harm."""
         cause = self._cause(last, problems if is_lasting else new_problems, is_lasting=is_lasting)
-        if self._after.cluster.view.config.copy and any(one.has(Code.AWAITS_PROVISIONER) for one in new_problems):
+        coverage = self._after.cluster.view.coverage
+        if unknown := coverage and coverage.unknown_object(RESOURCES.get(last.kind, ""), last.namespace, last.name):
+            self._after.depends_on(unknown)
+            last = last._replace(state="unknown")
+            cause = f"The copy has left out its {last.kind}, which would replace its Pods."
+        elif self._after.cluster.view.config.copy and any(one.has(Code.AWAITS_PROVISIONER) for one in new_problems):
             last = last._replace(state="unknown")
             cause = "Its new Pod needs a new volume, which only the storage driver of the real cluster can create."
         elif new_problems and self._keeps_old_version(last.subject):
@@ -222,12 +227,9 @@ def read_placements(before: Side, after: Side, timeline: Timeline) -> None:
         # The runs of a CronJob would come without the change too.
         if not new or (subject[0] == "Job" and controller_of(object_of(after.cluster, subject) or new[0])):
             continue
-        for finding in problems_of(after.cluster, subject, new):
-            for reason in finding.chain:
-                if reason.code == Code.REPAIR_UNKNOWN:
-                    after.depends_on(Unknown("changed container", (), subject[1], reason.facts["container"]))
-                elif reason.code == Code.AWAITS_PROVISIONER and after.cluster.view.config.copy:
-                    after.depends_on(Unknown("storage driver", (), subject[1], reason.facts["driver"]))
+        if caveats := after.cluster.view.caveats:
+            for finding in problems_of(after.cluster, subject, new):
+                after.depends_on(caveats.unknown_start(finding.chain))
         after.objects("nodes")
         # The export shows that as many Pods of the same template are admitted.
         has_grown = max(accumulate(step for _, step in timeline.steps.get(subject, ())), default=0) > 0

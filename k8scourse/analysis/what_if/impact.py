@@ -163,12 +163,12 @@ class Impact(Displayable):
         permissions: The permissions that close or open, those of workloads first.
         lost_data: The data that is erased, including that of scratch directories.
         stops_control_plane: Whether the control plane stops, after which nothing recovers.
-        shared_failures: What all workloads lose with the cluster's DNS, its network plugin or kube-proxy, in words.
+        shared_failures: What all workloads lose with DNS, ingress-nginx, the network plugin or kube-proxy, in words.
         doubts: Why a policy may cut a connection that is needed although no setting shows it, in words.
         recoveries: The workloads that had a problem, and recover or improve. There are none if the result is unknown.
         broken_before: The other workloads that had a problem already, and do not get worse.
         unharmed: All other workloads, or none if there are shared failures.
-        notes: What was assumed.
+        notes: The assumptions that the change has met.
         problems: What the control plane loses, and the new problems that only `Cluster.status` shows, in words.
         gaps: On the copy of a real cluster, everything that a part of the report depends on and the export lacks.
         unknown: The first of the gaps, or None if there is none or if a certain harm already decides the result.

@@ -1,7 +1,7 @@
 """Evaluates the NetworkPolicies of both sides for each pair of workloads that a change can affect."""
 
 import re
-from collections.abc import Container, Hashable, Iterator, Sequence
+from collections.abc import Container, Hashable, Iterator, Mapping, Sequence
 from dataclasses import replace
 from functools import cache, cached_property
 from typing import NamedTuple
@@ -140,12 +140,13 @@ class PolicyComparison:
                 yield subject, template
 
     def closed_services(
-        self, dependencies: Dependencies, reported: Container[object]
+        self, dependencies: Dependencies, reported: Container[object], tested: Mapping[Subject, bool]
     ) -> Iterator[ConnectionChange | str]:
         """Yield the Services that surely lose their clients, and a doubt about those that may. Call `changes` first.
 
         A Service is judged by its first port that is not for monitoring, because a good policy often closes the rest.
-        *reported* has the Services, each with a port, that are already known to fail.
+        *reported* has the Services, each with a port, that are already known to fail. *tested* is that of
+        `Entrances`, because an Ingress controller is a client that no setting shows.
         """
         closed, doubtful = [], set()
         for index in dict.fromkeys(index for index, _ in self._losers):
@@ -165,9 +166,10 @@ class PolicyComparison:
                         continue
                     closed.append(ConnectionChange(CLIENTS, subject_of(service), port["port"], False, cause=cause))
         yield from (change for change in dict.fromkeys(closed) if (change.server, change.port) not in reported)
+        doubtful = {service for service in doubtful if not tested.get(service)}
         for pods in self._after.pods.values():
             if pods and doubtful:
-                doubtful -= {address.server for address in dependencies.of(self._after, pods[-1])}
+                doubtful -= {address.server for address in dependencies.of(self._after, pods[-1])} - tested.keys()
         if doubtful:
             names = ", ".join(sorted(map(name_of, doubtful)))
             yield f"No setting shows who uses these Services, so a client that loses one may need it: {names}."
@@ -187,8 +189,10 @@ class PolicyComparison:
         ends = [peer.ends[1] for peer in self._peers if peer.pod and not peer.ends[1].host_network]
         return all(any(map(selector.match, ends)) for selector in selectors)
 
-    def changes(self) -> Iterator[ConnectionChange]:
-        """Yield each connection that closes or opens."""
+    def changes(self, namespaces: set[str]) -> Iterator[ConnectionChange]:
+        """Yield each connection that closes or opens. An export must have the policies of the changed *namespaces*."""
+        for namespace in sorted(namespaces):
+            self._after.objects(POLICIES, namespace)
         affected = self._affected
         everyone = range(len(self._peers))
         chosen = [index for index in everyone if self._peers[index].subject in affected and self._is_new_client(index)]

@@ -6,6 +6,7 @@ from functools import cached_property, partial
 from k8scourse.analysis.reasons.causes import cause_of
 from k8scourse.analysis.reasons.links import Finding
 from k8scourse.analysis.reasons.words import Severity, as_sentence
+from k8scourse.analysis.what_if.assumptions import record_assumptions
 from k8scourse.analysis.what_if.dependencies import Dependencies
 from k8scourse.analysis.what_if.impact import ConnectionChange, Risk
 from k8scourse.analysis.what_if.refusals import finding_text
@@ -20,9 +21,11 @@ from k8scourse.analysis.workloads import (
 )
 from k8scourse.kube.apiserver.refusals import error_text
 from k8scourse.kube.apiserver.request import Request
+from k8scourse.kube.kubelet.assumption_log import Assumption
 from k8scourse.kube.machinery.duration import MINUTE
 from k8scourse.kube.machinery.objects import Object, key_of
 from k8scourse.kube.machinery.reasons import Code, subject_of
+from k8scourse.kube.machinery.unknown import Unknown
 from k8scourse.kube.storage.well_known import CLAIMS
 from k8scourse.simulation.journal import Subject
 
@@ -32,24 +35,30 @@ _START_STEP = 3 * MINUTE
 _MAX_START_STEPS = 20
 """A Pod gets an hour to start, like the change itself."""
 _NAME = "next-run"
+_RUN = "-next"
+_IDLE_IMAGE = "registry.k8s.io/pause:3.10"
 
 
 def later_effects(
     before: Side, after: Side, edited: Mapping[str, set[str]]
-) -> tuple[list[Risk], Iterable[ConnectionChange]]:
-    """Return what would fail only with the change. *edited* has the namespaces in which each resource has changed."""
+) -> tuple[list[Risk], Iterable[ConnectionChange], list[Assumption]]:
+    """Return what would fail or is assumed only with the change. *edited* has the changed namespaces by resource."""
     plan = _plan(before, after, edited)
     if not plan:
-        return [], []
-    usual, changed = _Rehearsal(before), _Rehearsal(after)
+        return [], [], []
+    usual, changed = _Rehearsal(before, before), _Rehearsal(after, before)
     for rehearsal in (changed, usual):
         for action, subject in plan:
             if subject in rehearsal.side.pods:
                 action(rehearsal, subject)
         if not (changed.failures or changed.clients.pods):
-            return [], []
-    risks = [Risk(key[0], "later", text) for key, text in changed.failures.items() if key not in usual.failures]
-    return risks, Dependencies(usual.clients, changed.clients).broken({})
+            return [], [], changed.assumed
+    failures = [(key[0], failure) for key, failure in changed.failures.items() if key not in usual.failures]
+    after.gaps += [failure for _, failure in failures if isinstance(failure, Unknown)]
+    risks = [Risk(subject, "later", failure) for subject, failure in failures if isinstance(failure, str)]
+    runs = {one for one in usual.assumed if ("CronJob", one.namespace, one.workload) in before.pods}
+    assumed = [one for one in changed.assumed if one not in runs and one.name != _IDLE_IMAGE]
+    return risks, Dependencies(usual.clients, changed.clients).broken({}), assumed
 
 
 def _plan(
@@ -76,27 +85,30 @@ def _plan(
         elif (serving := list(filter(is_in_service, pods))) and any(map(is_in_service, before.pods.get(subject, pods))):
             if is_edited(subject, BUDGETS):
                 plan.append((_Rehearsal.evict, subject))
-            if is_edited(subject, *_ADMISSION, *SETTINGS, CLAIMS) or any(_node_of(pod) in nodes for pod in serving):
+            is_on_edited_node = any(pod["spec"]["nodeName"] in nodes for pod in serving)
+            if is_edited(subject, *_ADMISSION, *SETTINGS, CLAIMS) or is_on_edited_node:
                 plan.append((partial(_Rehearsal.replace, nodes=nodes), subject))
     # The dry runs come first, because they must see the cluster as it is.
     plan.sort(key=lambda step: step[0] not in (_Rehearsal.admit, _Rehearsal.evict))
     return plan
 
 
-def _node_of(pod: Object) -> str:
-    return pod["spec"]["nodeName"]
-
-
 class _Rehearsal:
     """A fork of one side, on which the methods start Pods. Reading a result lets the time pass that they need."""
 
-    def __init__(self, side: Side) -> None:
+    def __init__(self, side: Side, before: Side) -> None:
         self.side = side
         self._fork = side.cluster.fork()
         self._fork.control.set_visitors(None)
+        self._assumed = record_assumptions(self._fork, before.cluster)
         self._refusals: dict[tuple[Subject, str], str] = {}
         self._started: dict[Subject, Subject] = {}
         self._clients: dict[Subject, Object] = {}
+
+    @property
+    def assumed(self) -> list[Assumption]:
+        """What has been assumed so far, in which the run of a CronJob has the name of that CronJob."""
+        return [one._replace(workload=one.workload.removesuffix(_RUN)) for one in self._assumed]
 
     def admit(self, subject: Subject) -> None:
         """Create one more Pod in a dry run."""
@@ -118,20 +130,20 @@ class _Rehearsal:
     def replace(self, subject: Subject, nodes: set[str]) -> None:
         """Delete a Pod, if possible on one of the edited *nodes*, so that its controller replaces it."""
         serving = filter(is_in_service, self.side.pods[subject])
-        for pod in sorted(serving, key=lambda pod: _node_of(pod) in nodes)[-1:]:
+        for pod in sorted(serving, key=lambda pod: pod["spec"]["nodeName"] in nodes)[-1:]:
             self._send("DELETE", subject, f"/{pod['metadata']['name']}", None, gracePeriodSeconds="0")
             self._started[subject] = subject
 
     def run_job(self, subject: Subject) -> None:
         """Run a CronJob now. Its Pod may end at once, so another one with its labels stands in for it as a client."""
         _, namespace, cron_job = subject
-        name = f"{cron_job}-next"
+        name = cron_job + _RUN
         self._fork.kubectl(f"create job {name} --from=cronjob/{cron_job} -n {namespace}")
         self._started[subject] = "Job", namespace, name
         client = self._pod(subject, name)
         self._clients[subject] = client
         first = client["spec"]["containers"][0]
-        idle = {**first, "image": "registry.k8s.io/pause:3.10", "command": None, "args": None}
+        idle = {**first, "image": _IDLE_IMAGE, "command": None, "args": None}
         spec = {**client["spec"], "containers": [idle], "initContainers": None}
         self._send("POST", subject, "", {**client, "spec": spec})
 
@@ -153,7 +165,7 @@ class _Rehearsal:
         return all(finding.severity <= Severity.WAITING for finding in problems_of(self._fork, subject, pods))
 
     @cached_property
-    def failures(self) -> dict[tuple[Subject, str], str]:
+    def failures(self) -> dict[tuple[Subject, str], str | Unknown]:
         """Why each attempt has failed, by its workload and its kind."""
         failures = {}
         for subject, owner in self._started.items():
@@ -164,10 +176,12 @@ class _Rehearsal:
             errors = [finding for finding in findings if finding.severity is Severity.ERROR]
             if subject == owner and not all(map(is_in_service, pods)):
                 errors += findings
-            if errors:
+            if errors and (caveats := self._fork.view.caveats) and (unknown := caveats.unknown_start(errors[0].chain)):
+                failures[subject, "start"] = unknown
+            elif errors:
                 attempt = "run" if subject[0] == "CronJob" else "Pod"
                 failures[subject, "start"] = f"Its next {attempt} would not work. {self._cause(errors[0])}"
-        return self._refusals | failures
+        return {**self._refusals, **failures}
 
     def _cause(self, finding: Finding) -> str:
         for reason in finding.chain:

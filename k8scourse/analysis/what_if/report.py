@@ -77,16 +77,16 @@ def _worst(impact: Impact) -> str:
         sentences.append(f"{pluralize(len(impact.restricted), 'workload')} would lose permissions.")
     if sentences:
         return " ".join([*sentences, *(["The copy cannot tell what else would happen."] if impact.gaps else [])])
-    if impact.problems:
-        return f"No workload would go down now, but there would be {pluralize(len(impact.problems), 'new problem')}."
-    if impact.harms:
-        effect = "affected" if any(harm.spans for harm in impact.harms) else "at risk"
-        return f"No workload would go down now, but {len(impact.harms)} would be {effect}."
+    effect = "affected" if any(harm.spans for harm in impact.harms) else "at risk"
+    clauses = [f"{len(impact.harms)} would be {effect}"] if impact.harms else []
+    clauses += [f"there would be {pluralize(len(impact.problems), 'new problem')}"] if impact.problems else []
+    if clauses:
+        return f"No workload would go down now, but {', and '.join(clauses)}."
     if impact.connections or impact.permissions:
         return f"{'Connections' if impact.connections else 'Permissions'} would change."
-    if impact.lost_data:
-        return "Nothing would get worse, unless the data below is needed."
-    return "Nothing would get worse, if the assumptions below hold." if impact.notes else "Nothing would get worse."
+    limit = ", if the assumptions below hold" if impact.notes else ""
+    data = " The data below may be lost." if impact.lost_data else ""
+    return f"No workload would lose capacity, a connection, a permission or a volume{limit}.{data}"
 
 
 def _outages(impact: Impact) -> list[str]:

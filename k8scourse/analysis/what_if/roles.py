@@ -9,6 +9,7 @@ from k8scourse.analysis.what_if.report import name_of
 from k8scourse.analysis.what_if.settings import budgets_of, declared_ports
 from k8scourse.analysis.what_if.sides import Side
 from k8scourse.analysis.workloads import STATIC_POD, lost_nodes, serving_pods
+from k8scourse.kube.component_helpers.project_images import NGINX_CONTROLLER, container_with_image
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.simulation.journal import Subject
 
@@ -46,13 +47,15 @@ def quorum_evidence(side: Side, subject: Subject, majority: int) -> str:
 
 
 def shared_failures(before: Side, after: Side, harms: Sequence[Harm]) -> Iterator[str]:
-    """Yield what all workloads lose if the cluster's DNS, its network plugin or kube-proxy is among the *harms*."""
+    """Yield what all workloads lose if DNS, ingress-nginx, the network plugin or kube-proxy is among the *harms*."""
     for harm in harms:
         subject = harm.workload.subject
         for pod in before.pods.get(subject, ())[-1:]:
             name = name_of(subject)
             if harm.goes_down and pod["metadata"].get("labels", {}).get("k8s-app") in ("kube-dns", "coredns"):
                 yield f"While {name} is down, no Pod in the cluster could look up a name."
+            if harm.goes_down and container_with_image(pod, NGINX_CONTROLLER):
+                yield f"While {name} is down, none of its Ingresses would respond."
             effect = _effect_on_node(pod) if subject[0] in ("DaemonSet", STATIC_POD) else ""
             if effect and (nodes := _abandoned_nodes(before, after, subject)):
                 yield f"Without {name} on {enumeration(nodes)}, {effect}."

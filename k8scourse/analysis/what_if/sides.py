@@ -8,7 +8,7 @@ to learn the reclaim policy, and has thereby said that it cannot tell if the vol
 from collections.abc import Mapping, Sequence
 from typing import TYPE_CHECKING
 
-from k8scourse.analysis.workloads import pods_by_workload
+from k8scourse.analysis.workloads import is_in_service, pods_by_workload
 from k8scourse.cluster.export.stand_ins import is_stand_in
 from k8scourse.kube.apiserver.authorization.policy import Policy
 from k8scourse.kube.machinery.objects import Object
@@ -34,9 +34,9 @@ class Side:
         coverage = cluster.view.coverage
         self._coverage = None if coverage is None or coverage.is_whole_cluster else coverage
 
-    def fork(self) -> Side:
-        """Return a side on which a probe may change something."""
-        return Side(self.cluster.fork(), self.pods, self.gaps)
+    def client(self, subject: Subject) -> Object | None:
+        """Return the newest Pod of a workload that serves, which stands for its replicas."""
+        return next(filter(is_in_service, reversed(self.pods.get(subject, ()))), None)
 
     def depends_on(self, unknown: Unknown | None) -> None:
         """Record the gap that a result of the simulator has, if any."""

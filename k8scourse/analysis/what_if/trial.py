@@ -17,12 +17,12 @@ from pathlib import PurePath
 from typing import TYPE_CHECKING
 
 from k8scourse.analysis.what_if.api_access import missing_objects
-from k8scourse.analysis.what_if.assumptions import assumptions, new_notes
+from k8scourse.analysis.what_if.assumptions import command_notes, container_notes, record_assumptions
 from k8scourse.analysis.what_if.connections import connection_probes
 from k8scourse.analysis.what_if.control_plane import control_plane_problems, control_plane_stop
-from k8scourse.analysis.what_if.data_loss import lost_files, lost_objects, lost_volumes
+from k8scourse.analysis.what_if.data_loss import data_notes, lost_files, lost_objects, lost_volumes
 from k8scourse.analysis.what_if.harms import WorkloadComparison, read_placements
-from k8scourse.analysis.what_if.impact import Impact
+from k8scourse.analysis.what_if.impact import Harm, Impact
 from k8scourse.analysis.what_if.permissions import permission_changes
 from k8scourse.analysis.what_if.races import races
 from k8scourse.analysis.what_if.refusals import refusal_text
@@ -31,14 +31,15 @@ from k8scourse.analysis.what_if.roles import shared_failures
 from k8scourse.analysis.what_if.settings import risky_settings
 from k8scourse.analysis.what_if.sides import Side
 from k8scourse.analysis.what_if.timeline import Timeline
-from k8scourse.analysis.workloads import RESOURCES, Workload, lost_nodes
+from k8scourse.analysis.workloads import RESOURCES, Workload, lost_nodes, target_of
 from k8scourse.cluster.manifests import MANIFEST_SUFFIXES, Manifest, as_text
 from k8scourse.kube.apiserver.authorization.policy import RESOURCES as RBAC_RESOURCES
 from k8scourse.kube.component_helpers.pod_status import is_terminating
 from k8scourse.kube.kubectl.output import CommandError, Output
+from k8scourse.kube.kubelet.assumption_log import Assumption
 from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.machinery.duration import HOUR, MINUTE
-from k8scourse.kube.machinery.reasons import Code
+from k8scourse.kube.machinery.reasons import Code, subject_of
 from k8scourse.kube.machinery.unknown import Unknown
 from k8scourse.simulation.engine import StepLimitError
 
@@ -75,10 +76,12 @@ def what_if(cluster: BaseCluster, change: Manifest, new_problems: StatusProbe) -
             return Impact(title, failure=trial.why_refused(output), unknown=output.unknown, gaps=gaps)
         is_at_rest = trial.run_until_at_rest()
         impact = replace(trial.impact(output), change=title, is_at_rest=is_at_rest)
-        # After an outage, most other problems would only repeat it.
-        if impact.harms or not replace(impact, unknown=None).stays_up:
-            return impact
-        known = {str(one) for one in (*impact.broken_before, *(one.workload for one in impact.recoveries))}
+        if not replace(impact, unknown=None).stays_up:
+            return impact  # The status could not change this result, and would only repeat the outage.
+        reported = [*impact.broken_before, *(one.workload for one in (*impact.recoveries, *impact.harms))]
+        known = set(map(str, reported))
+        if impact.harms:  # Their causes name the nodes.
+            known |= {target_of(subject_of(node)) for node in trial.fork.view.informers.list("nodes")}
         problems = new_problems(trial.fork, lambda: trial.without_change[0].cluster, known)
         return replace(impact, problems=(*impact.problems, *problems))
     except StepLimitError as error:
@@ -109,6 +112,7 @@ class TriedChange:
         self._earlier = earlier or cluster
         self.fork = fork or cluster.fork()
         self._timeline = Timeline(self.fork, self._lost)
+        self._assumed = record_assumptions(self.fork, cluster)
         self._gaps: list[Unknown] = []
         self._uncertain: set[object] = set()
 
@@ -146,15 +150,16 @@ class TriedChange:
         return "\n".join(lines) or f"It ended with the exit code {output.exit_code}."
 
     @cached_property
-    def without_change(self) -> tuple[Side, Timeline]:
+    def without_change(self) -> tuple[Side, Timeline, Container[Assumption]]:
         """Another fork on which the same time has passed, so that a crash loop or a CronJob is not blamed."""
         fork = self._cluster.fork()
         fork.control.set_visitors(None)
         if kubelet := self.fork.view.find_component(Kubelet):
             fork.view.component(Kubelet).tools.start_delays = kubelet.tools.start_delays
         timeline = Timeline(fork, self._lost)
+        assumed = record_assumptions(fork, self._cluster)
         fork.control.run(self.fork.now - fork.now)
-        return Side(fork), timeline
+        return Side(fork), timeline, assumed
 
     def _probe[Found](self, probe: Iterable[Found]) -> list[Found]:
         """Run a probe, and remember whether what it finds is certain."""
@@ -180,13 +185,13 @@ class TriedChange:
         read_placements(before, after, timeline)
         stop = control_plane_stop(self._cluster, self.fork)
         looks_ahead = output is not None and not stop
-        risks, connections = [], []
+        risks, connections, assumed = [], [], []
         if looks_ahead:
-            later_risks, later_connections = later_effects(before, after, timeline.edited)
+            later_risks, later_connections, assumed = later_effects(before, after, timeline.edited)
             connections += self._probe(later_connections)
             risks += races(before, after, timeline.placed, timeline.preemptors.values())
             risks += [*later_risks, *risky_settings(before, after, timeline), *missing_objects(after, timeline.deleted)]
-        comparison = WorkloadComparison(before, after, timeline, lambda: self.without_change)
+        comparison = WorkloadComparison(before, after, timeline, lambda: self.without_change[:2])
         harms, broken, unharmed = comparison.sort(risks)
         earlier = before if self._earlier is self._cluster else Side(self._earlier, gaps=self._gaps)
         doubts = []
@@ -196,9 +201,8 @@ class TriedChange:
         connections.sort(key=lambda change: (change.is_open, not change.is_needed))
         losses = self._probe(lost_volumes(before, after, timeline.deleted)) + self._probe(lost_files(before, after))
         losses += lost_objects(before, timeline.deleted)
-        permissions = []
-        if not timeline.written.keys().isdisjoint((*RBAC_RESOURCES, *RESOURCES.values())):
-            permissions = self._probe(permission_changes(before, after, timeline.namespaces(*RBAC_RESOURCES)))
+        permissions = self._probe(permission_changes(before, after, timeline.namespaces(*RBAC_RESOURCES)))
+        notes = () if output is None else self._notes(before, after, harms, output, assumed)
         recoveries = comparison.recoveries(harms, broken, unharmed) if looks_ahead and not self._gaps else []
         impact = Impact(
             "",
@@ -213,7 +217,7 @@ class TriedChange:
             stops_control_plane=bool(stop) or timeline.control_plane_stop is not None,
             shared_failures=tuple(shared_failures(before, after, harms)),
             doubts=tuple(doubts),
-            notes=assumptions(before, after, timeline, harms, new_notes(self._cluster, output)),
+            notes=notes,
             recoveries=tuple(recoveries),
         )
         return replace(
@@ -223,6 +227,19 @@ class TriedChange:
             gaps=tuple(dict.fromkeys(self._gaps)),
             unknown=self._gaps[0] if self._gaps and self._certain(impact).stays_up else None,
         )
+
+    def _notes(
+        self, before: Side, after: Side, harms: Sequence[Harm], output: Output, rehearsed: Sequence[Assumption]
+    ) -> tuple[str, ...]:
+        """Return the assumptions that the change has met. A CronJob makes some without it too."""
+        made = [one for one in self._assumed if one not in self.without_change[2]]
+        # The kubelet has its own note about the program of a new workload.
+        existing = {subject[1:] for subject in before.pods}
+        made = [one for one in made if one.kind != "new settings" or (one.namespace, one.workload) in existing]
+        notes = [*command_notes(self._cluster, after, harms, output), *container_notes(after, [*made, *rehearsed])]
+        if caveats := self.fork.view.caveats:
+            notes += caveats.of_left_out(self._timeline.namespaces(*self._timeline.written))
+        return tuple(dict.fromkeys([*notes, *data_notes(before, after)]))
 
     def _certain(self, impact: Impact) -> Impact:
         """Return what no gap can change. A stand-in can keep a new Pod waiting, but it stops none that served."""

@@ -1,7 +1,7 @@
 """Says where a result of the copy rests on an assumption, or on something that does not act here."""
 
 from collections import Counter
-from collections.abc import Callable, Iterator
+from collections.abc import Callable, Container, Iterable, Iterator
 from dataclasses import replace
 from http import HTTPStatus
 from itertools import chain
@@ -11,7 +11,8 @@ from k8scourse.cluster.export.coverage import POLICIES, WEBHOOKS, listing
 from k8scourse.cluster.export.stand_ins import is_stand_in, merged_needs, pod_spec_of, stand_in
 from k8scourse.kube.apiserver.custom_resources.versions import DEFINITIONS
 from k8scourse.kube.apiserver.pod_connections import Log
-from k8scourse.kube.apiserver.request import SUPERUSER, SUPERUSER_GROUPS, Request, RequestInfo, Response
+from k8scourse.kube.apiserver.request import SUPERUSER, SUPERUSER_GROUPS, Request, RequestInfo, Response, declined
+from k8scourse.kube.apiserver.writing import parse_body
 from k8scourse.kube.client.client import Client
 from k8scourse.kube.client.informers import Informers
 from k8scourse.kube.component_helpers.pod_references import claim_names
@@ -20,11 +21,13 @@ from k8scourse.kube.kubelet.observations import OUTCOME_UNKNOWN, workload_of
 from k8scourse.kube.machinery.fieldpath import get_path
 from k8scourse.kube.machinery.labels import selector_from
 from k8scourse.kube.machinery.objects import Object, controller_of
+from k8scourse.kube.machinery.reasons import Code
 from k8scourse.kube.machinery.status import ApiError
 from k8scourse.kube.machinery.unknown import Unknown
 from k8scourse.kube.networking.objects import INGRESSES
 from k8scourse.kube.scheduler.profile import DEFAULT_SCHEDULER
 from k8scourse.kube.storage.well_known import CLAIMS, NO_PROVISIONER, STORAGE_PROVISIONERS, VOLUMES
+from k8scourse.simulation.journal import Reason
 
 _WORKLOADS = ("Pod", "ReplicaSet", "ReplicationController", "Deployment", "StatefulSet", "DaemonSet", "Job", "CronJob")
 _DERIVED = ("ControllerRevision", "EndpointSlice", "Endpoints", "Event")
@@ -65,6 +68,8 @@ class Caveats:
         except UnknownResourceError:
             return handler(request)
         before = self._informers.get(resource.group_resource, info.name, info.namespace if resource.namespaced else "")
+        if info.verb == "create" and not info.subresource and (unknown := self._unknown_name(request, resource)):
+            return declined(unknown)
         response = handler(request)
         notes = []
         if response.unknown is not None:
@@ -77,6 +82,9 @@ class Caveats:
         elif request.method == "GET":
             response = replace(response, unknown=self._unknown_about_read(request, resource, response))
             notes = list(self._of_read(info, resource, response))
+            if not info.name and (left_out := self._coverage.unknown_object(resource.group_resource, info.namespace)):
+                response = replace(response, left_out=left_out)
+                notes.append(f"The list lacks {left_out.name}, which was left out of the copy as invalid.")
         elif response.code == HTTPStatus.NOT_FOUND and info.name:
             response = replace(response, unknown=self._unknown_about_read(request, resource, response))
         elif response.ok:
@@ -109,6 +117,20 @@ class Caveats:
                 notes += chain(self._of_placement(pod), self._of_room())
         return list(dict.fromkeys(notes))
 
+    def unknown_start(self, reasons: Iterable[Reason]) -> Unknown | None:
+        """Return why only the real cluster can tell whether a Pod starts, given the *reasons* why it waits."""
+        for reason in reasons:
+            if reason.code == Code.REPAIR_UNKNOWN:
+                return Unknown("changed container", (), reason.subject[1], reason.facts["container"])
+            if reason.code == Code.AWAITS_PROVISIONER:
+                return Unknown("storage driver", (), reason.subject[1], reason.facts["driver"])
+        return None
+
+    def of_left_out(self, namespaces: Container[str]) -> list[str]:
+        """Return a note if objects were left out that may react to a change in *namespaces*."""
+        names = [str(obj) for obj in self._coverage.left_out if obj.namespace in namespaces or not obj.namespace]
+        return [f"The copy has left out {listing(names)}, which it assumes to have no effect."] if names else []
+
     def of_network(self) -> list[str]:
         """Return what may decide about a connection, apart from NetworkPolicies."""
         notes = []
@@ -120,10 +142,23 @@ class Caveats:
             notes.append(IPV6_NOTE)
         return notes
 
+    def _unknown_name(self, request: Request, resource: ResourceInfo) -> Unknown | None:
+        """Return why it is unknown whether the name of a new object is free."""
+        if resource.group_resource not in self._coverage.damaged:
+            return None
+        try:
+            name = get_path(parse_body(request.body), "metadata.name")
+        except ApiError:
+            return None
+        return self._coverage.unknown_object(resource.group_resource, request.info.namespace, name) if name else None
+
     def _unknown_about_read(self, request: Request, resource: ResourceInfo, response: Response) -> Unknown | None:
         """Return why the real cluster may have objects that a response lacks, or why their state is unknown."""
         info, name = request.info, resource.group_resource
         namespace = info.namespace if resource.namespaced else ""
+        left_out = self._coverage.unknown_object(name, namespace, info.name)
+        if left_out and response.code == HTTPStatus.NOT_FOUND:
+            return left_out
         if info.subresource or resource.kind in _DERIVED:
             return None
         if response.ok and self._shows_stand_ins(resource, namespace, info.name):

@@ -3,8 +3,9 @@
 from collections.abc import Iterable
 from typing import NamedTuple
 
-from k8scourse.cluster.export.decoding import Decoded
+from k8scourse.cluster.export.decoding import Decoded, LeftOut
 from k8scourse.cluster.export.messages import ANY_RESOURCE, Place
+from k8scourse.kube.apiserver.custom_resources.versions import DEFINITIONS
 from k8scourse.kube.machinery.unknown import Unknown
 
 BUDGETS = "poddisruptionbudgets.policy"
@@ -35,12 +36,33 @@ class Coverage(NamedTuple):
     """The lists that kubectl has read in full, according to its log. Only this shows that a list is empty."""
     partial: frozenset[str]
     """The resources that kubectl has not read everywhere."""
+    left_out: tuple[LeftOut, ...]
+    """The objects that the export has, and the copy lacks."""
     is_whole_cluster: bool = False
     """Whether the objects are the start of a task. There is then no real cluster that could have more."""
 
     def knows(self, resource: str, namespace: str = "") -> bool:
         """Return whether an object of *resource* that the export lacks does not exist in *namespace*."""
+        return self._lists(resource, namespace) and not self.unknown_object(resource, namespace)
+
+    def _lists(self, resource: str, namespace: str) -> bool:
         return (resource, namespace) in self.places or not self.read.isdisjoint(((resource, namespace), (resource, "")))
+
+    def unknown_object(self, resource: str, namespace: str = "", name: str = "") -> Unknown | None:
+        """Return why a result is unknown that depends on an invalid object, in any namespace or of any name for ""."""
+        for obj in self.left_out if resource in self.damaged and not self.is_whole_cluster else ():
+            if obj.resource == resource and namespace in ("", obj.namespace) and name in ("", obj.name):
+                return Unknown("invalid objects", (resource,), obj.namespace, str(obj))
+        return None
+
+    def unknown_kind(self, word: str, group: str) -> Unknown | None:
+        """Return why the real cluster may serve a kind or a resource that the copy does not."""
+        if self.is_whole_cluster:
+            return None
+        # The plural of a kind may change its last letter.
+        was_left_out = any(not obj.resource and word.lower().startswith(obj.kind.lower()[:-1]) for obj in self.left_out)
+        is_custom = "." in group and not group.endswith(".k8s.io") and not self.covers(DEFINITIONS)
+        return Unknown("no definition", (word,), name=word) if was_left_out or is_custom else None
 
     def covers(self, resource: str, namespace: str = "") -> bool:
         """Return whether the export has asked for *resource*, in *namespace* if one is given."""
@@ -50,7 +72,7 @@ class Coverage(NamedTuple):
 
     def _has_read(self, resource: str, namespace: str) -> bool:
         if resource in self.partial:
-            return self.knows(resource, namespace) or self.knows(resource)
+            return self._lists(resource, namespace) or self._lists(resource, "")
         return resource in self.resources
 
     def unknown_in(self, namespace: str, *resources: str) -> Unknown | None:
@@ -64,8 +86,9 @@ class Coverage(NamedTuple):
             return Unknown("kinds not exported", absent, namespace)
         if not self.covers(resources[0], namespace):
             return Unknown("namespaces not exported", _namespaced(resources), namespace)
-        invalid = tuple(resource for resource in resources if resource in self.damaged)
-        return Unknown("invalid objects", invalid, namespace) if invalid else None
+        # A namespace does not limit the resources that have none.
+        places = [(resource, "" if resource in CLUSTER_RBAC else namespace) for resource in resources]
+        return next(filter(None, (self.unknown_object(*place) for place in places)), None)
 
     def unknown_anywhere(self, *resources: str) -> Unknown | None:
         """Like `unknown_in`, for a result that depends on all namespaces."""
@@ -90,6 +113,7 @@ def _namespaced(resources: tuple[str, ...]) -> tuple[str, ...]:
 def coverage_of(decoded: Decoded, logged: frozenset[Place]) -> Coverage:
     """Return what the objects show, and the lists that kubectl has *logged*."""
     objects = decoded.objects
+    damaged = frozenset(obj.resource for obj in decoded.left_out if obj.resource)
     # A long list has several pages, and an error may be about a later one.
     read = frozenset(place for place in logged if decoded.failed.isdisjoint((place[0], ANY_RESOURCE)))
     places = {(resource, namespace) for resource, keys in objects.items() for namespace, _ in keys}
@@ -102,14 +126,15 @@ def coverage_of(decoded: Decoded, logged: frozenset[Place]) -> Coverage:
     lacks_some = not has_all and _lacks_namespaces(decoded, namespaces, declared)
     narrower = {resource for resource, _ in read if (resource, "") not in read and not lacks_some}
     return Coverage(
-        frozenset((*objects, *decoded.listed, *decoded.damaged, *(resource for resource, _ in read))),
+        frozenset((*objects, *decoded.listed, *damaged, *(resource for resource, _ in read))),
         frozenset(places),
         tuple(namespaces),
         has_all,
         lacks_some,
-        decoded.damaged,
+        damaged,
         read,
         (decoded.failed | narrower) - decoded.listed,
+        decoded.left_out,
     )
 
 

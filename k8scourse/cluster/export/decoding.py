@@ -50,6 +50,8 @@ object: its version had other rules, a field was added by an update, or a value 
 _DERIVED = ("ComponentStatus", "APIService", "IPAddress", "ServiceCIDR", "NodeMetrics", "PodMetrics")
 """The kinds that an API server computes."""
 _MAX_PROBLEM_LENGTH = 200
+_MAX_NAME_LENGTH = 253
+_UNSAFE = re.compile(r"[^\w.:@-]")
 
 
 class Objects(dict[str, dict[ObjectKey, Object]]):
@@ -73,6 +75,18 @@ class Objects(dict[str, dict[ObjectKey, Object]]):
             yield from objects.values()
 
 
+class LeftOut(NamedTuple):
+    """An object of the export that the copy lacks. The *resource* is "" if the copy does not serve its kind."""
+
+    resource: str
+    kind: str
+    namespace: str
+    name: str
+
+    def __str__(self) -> str:
+        return f"the {self.kind} {self.namespace}/{self.name}" if self.namespace else f"the {self.kind} {self.name}"
+
+
 class Decoded(NamedTuple):
     """The usable objects of an export, and what was left out."""
 
@@ -81,8 +95,8 @@ class Decoded(NamedTuple):
     """The resources for which the export has a typed list."""
     invalid: tuple[str, ...]
     """The place, name and problem of each object that cannot be used."""
-    damaged: frozenset[str]
-    """The resources of those objects."""
+    left_out: tuple[LeftOut, ...]
+    """Those objects, and the ones whose kind has no definition."""
     unserved: Mapping[str, int]
     """The number of objects of each kind that has no definition, such as "Certificate (cert-manager.io/v1)"."""
     failed: frozenset[str]
@@ -94,7 +108,7 @@ def decode_export(export: Export, progress: Progress) -> Decoded:
     registry, schemas = Registry(), Schemas()
     objects = Objects()
     invalid = []
-    damaged = set()
+    left_out = []
     unserved: Counter[str] = Counter()
     # Definitions come first, because they decide which other kinds are served.
     items = sorted(export.items, key=lambda item: (item.value or {}).get("kind") != "CustomResourceDefinition")
@@ -108,13 +122,14 @@ def decode_export(export: Export, progress: Progress) -> Decoded:
         resource = _resource_of(registry, value["apiVersion"], value["kind"])
         if resource is None:
             unserved[f"{value['kind']} ({value['apiVersion']})"] += 1
+            left_out.append(_left_out(value, None))
             continue
         try:
             resource, obj = _decode(value, resource, registry, schemas)
             for served in resources_of(obj) if resource.group_resource == DEFINITIONS else ():
                 registry.register(served)
         except Exception as error:  # noqa: BLE001 - validation expects what a client can send, but a file has anything
-            damaged.add(resource.group_resource)
+            left_out.append(_left_out(value, resource))
             problem = str(error) if isinstance(error, _InvalidError) else "its fields do not fit together"
             name = str(value["metadata"].get("name", "without a name"))
             invalid.append(f"{place}: {value['kind']} {name}: {problem}"[: len(place) + _MAX_PROBLEM_LENGTH])
@@ -122,7 +137,17 @@ def decode_export(export: Export, progress: Progress) -> Decoded:
             objects.add(resource.group_resource, obj)
     listed = (_resource_of(registry, version, kind.removesuffix("List")) for version, kind in export.lists)
     resources = frozenset(resource.group_resource for resource in listed if resource)
-    return Decoded(objects, resources, tuple(dict.fromkeys(invalid)), frozenset(damaged), unserved, export.failed)
+    return Decoded(objects, resources, tuple(dict.fromkeys(invalid)), tuple(left_out), unserved, export.failed)
+
+
+def _left_out(value: Object, resource: ResourceInfo | None) -> LeftOut:
+    metadata = value["metadata"]
+    namespace = metadata.get("namespace") or ("default" if resource and resource.namespaced else "")
+    # Reports print these words, and nothing has validated them.
+    words = (
+        _UNSAFE.sub("?", str(word))[:_MAX_NAME_LENGTH] for word in (value["kind"], namespace, metadata.get("name"))
+    )
+    return LeftOut(resource.group_resource if resource else "", *words)
 
 
 class _InvalidError(ValueError):

@@ -119,6 +119,8 @@ class Response:
     """What the simulator has to say about the response. A real server has no such field."""
     unknown: Unknown | None = None
     """In the copy of a real cluster, why the response is an error, or why it may lack objects."""
+    left_out: Unknown | None = None
+    """In such a copy, an object that a list lacks. The list can be shown, but acting on all its items is a guess."""
 
     @property
     def ok(self) -> bool:

@@ -55,6 +55,8 @@ class Api:
         """What the copy of a real cluster does not know about the last response."""
         self.gaps: list[Unknown] = []
         """Why the real cluster may have other objects than those that were read so far."""
+        self.left_out: Unknown | None = None
+        """The first object that a list has lacked, and on which the real command would have acted too."""
         self.unknown_output: Unknown | None = None
         """Why the output of a container is unknown. Later requests, such as that of `--rm`, do not change this."""
 
@@ -120,6 +122,7 @@ class Api:
             self.unknown_output = response.unknown
         elif response.unknown is not None and response.unknown.is_about_objects:
             self.gaps.append(response.unknown)
+        self.left_out = self.left_out or response.left_out
         if response.code < 400:
             self.object = response.body
             self.notes += (*response.notes, *response_notes(request, response.body))

@@ -22,6 +22,7 @@ class NoKindMatchError(KubectlError):
 
     def __init__(self, kind: str, group_version: str) -> None:
         super().__init__(f"no matches for kind {go_quote(kind)} in version {go_quote(group_version)}")
+        self.wanted = kind, group_version.rpartition("/")[0]
 
 
 class ApiGroup(NamedTuple):

@@ -80,6 +80,7 @@ class UnknownResourceTypeError(KubectlError):
         if version:
             text += f" and version {go_quote(version)}" if group else f" in version {go_quote(version)}"
         super().__init__(text)
+        self.wanted = resource, group
 
 
 class NoMatchError(UnknownResourceTypeError):

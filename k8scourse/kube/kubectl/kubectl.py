@@ -12,7 +12,7 @@ from k8scourse.kube.kinds.schemas import Schemas
 from k8scourse.kube.kubectl import command_table, help_texts
 from k8scourse.kube.kubectl.api import Api, Handler
 from k8scourse.kube.kubectl.command_line import Arguments, HelpRequested, Parser, find_command, split, suggestions
-from k8scourse.kube.kubectl.discovery import Discovery
+from k8scourse.kube.kubectl.discovery import Discovery, NoKindMatchError
 from k8scourse.kube.kubectl.errors import (
     AggregateError,
     KubectlError,
@@ -20,6 +20,7 @@ from k8scourse.kube.kubectl.errors import (
     PreformattedError,
     SilentExitError,
     UnknownOutcomeError,
+    UnknownResourceTypeError,
     UsageError,
     exit_code,
     flatten,
@@ -35,7 +36,7 @@ from k8scourse.kube.kubectl.session import FALSE_WORDS, TRUE_WORDS, Clock, Conso
 from k8scourse.kube.machinery import duration
 from k8scourse.kube.machinery.go_format import go_quote
 from k8scourse.kube.machinery.status import ApiError
-from k8scourse.kube.machinery.unknown import exit_code_with
+from k8scourse.kube.machinery.unknown import Unknown, exit_code_with
 from k8scourse.kube.next_steps import Surroundings
 from k8scourse.kube.shell.events import INTERRUPTED, Event, Events, Interrupted, Wait, Write
 from k8scourse.kube.shell.kernel import DeadlineExceeded
@@ -121,6 +122,11 @@ class Kubectl:
         self._surroundings = surroundings or Surroundings()
         self._config = config or new_config(user)
 
+    def _unknown_kind(self, error: Exception) -> Unknown | None:
+        """Return why an error about a kind may not occur on the real cluster of which this is a copy."""
+        cause, ask = error.__cause__ or error, self._surroundings.unknown_kind
+        return ask(*cause.wanted) if ask and isinstance(cause, UnknownResourceTypeError | NoKindMatchError) else None
+
     def use_in_cluster_config(self, namespace: str, token: str | None) -> None:
         """Use the in-cluster configuration of a pod in *namespace*. Without a *token*, connections fail."""
         self._namespace, self._token = namespace, token or ""
@@ -184,8 +190,11 @@ class Kubectl:
             for part in flatten(error):
                 if isinstance(part, UnknownOutcomeError):
                     unknown, stated = part.unknown, str(part.unknown)
+                elif gap := self._unknown_kind(part):
+                    unknown = gap
+                    api.failure_notes.append(str(gap))
             console.notes += (note for note in (*unsimulated_kind_notes(error), *api.failure_notes) if note != stated)
-        unknown = unknown or api.unknown_output
+        unknown = unknown or api.unknown_output or api.left_out
         # An error that states what is unknown needs no note about it.
         console.notes += (note for note in dict.fromkeys(api.notes) if note != stated)
         yield from (Write(text, is_error) for is_error, text in terminal.take())

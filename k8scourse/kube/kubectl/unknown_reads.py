@@ -9,6 +9,7 @@ from k8scourse.kube.machinery.status import ApiError
 
 def with_unknown_reads(session: Session, errors: Sequence[Exception], *, has_objects: bool) -> list[Exception]:
     """Return a command's errors, with one in place of each NotFound if what it has read is incomplete or made up."""
+    session.api.left_out = None  # These commands only show a list, and a note says what it lacks.
     gaps = session.api.gaps
     # `all` asks for an overview of whatever there is, so only a note names its missing kinds.
     if has_objects and "all" in "".join(session.words[:1]).split(","):

@@ -4,6 +4,7 @@ from typing import Any
 
 from k8scourse.kube.client.component import ComponentContext
 from k8scourse.kube.client.events import EventRecorder
+from k8scourse.kube.kubelet.assumption_log import AssumptionLog
 from k8scourse.kube.kubelet.observations import Observations, data_read_by
 from k8scourse.kube.kubelet.processes import Processes
 from k8scourse.kube.kubelet.runtime import ContainerRuntime, ObservedFailure
@@ -28,6 +29,8 @@ class Dependencies:
         self.stop_delays = context.stop_delays
         self.observations = Observations()
         """What the export shows, if the cluster is a copy of a real one."""
+        self.assumption_log: AssumptionLog | None = None
+        """Where to record assumptions, while a change is tried on this cluster."""
         self.resource_checks: set[tuple[str, int]] = set()
         """The scheduled passes of the eviction manager, as (node, time)."""
         self.processes = Processes(context)

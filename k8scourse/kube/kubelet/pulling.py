@@ -69,6 +69,8 @@ class ImagePuller:
         name = container["image"]
         if state.pull is not None:
             return self._poll_pull(pod, container, state, state.pull, image, now)
+        if log := self._tools.assumption_log:
+            log.record_pull(pod, container, image)
         self._report_missing_secrets(pod)
         try:
             # An invalid name can never be pulled, but the kubelet still retries.

@@ -243,6 +243,8 @@ class ContainerStarter:
         if state.responses:
             self._tools.processes.network(pod, runtime, state).refresh_network(now)
         behavior = self._tools.processes.behavior(pod, container, runtime, state, now)
+        if log := self._tools.assumption_log:
+            log.record_start(pod, container, state)
         state.listens_after = 0
         self._schedule_server(pod, container, state, behavior)
         hook = (container.get("lifecycle") or {}).get("postStart")

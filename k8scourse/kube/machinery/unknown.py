@@ -18,6 +18,7 @@ Cause = Literal[
     "stand-ins",
     "no definition",
     "changed container",
+    "init container",
     "storage driver",
     "hidden address",
 ]
@@ -51,13 +52,14 @@ class Unknown:
     Attributes:
         cause: "kinds not exported", "namespaces not exported", "invalid objects", "stand-ins",
             "no definition" (of a custom resource), "changed container" (that failed in the export),
+            "init container" (that the export does not show with its new settings),
             "storage driver" (which does not run in the copy) or "hidden address" (in settings that the export lacks).
         resources: The resources on which the result depends, such as "poddisruptionbudgets.policy".
         namespace: The namespace in which they are needed, or "" for the whole cluster.
-        name: The name of the changed container, the driver, a stand-in, or the workload that has those settings.
+        name: The container, the driver, the stand-in, the invalid object, or the workload that has those settings.
 
     Example:
-        >>> Cluster(export="print-lab").can_i("get", "secrets", user="ann").unknown.cause
+        >>> Cluster(export="print-lab").kubectl("get secrets").unknown.cause
         'kinds not exported'
     """
 
@@ -73,7 +75,7 @@ class Unknown:
     @property
     def is_about_objects(self) -> bool:
         """Whether it is unknown which objects exist, and not only whether one of them will work."""
-        return self.cause != "changed container"
+        return self.cause not in ("changed container", "init container")
 
     def __str__(self) -> str:
         return f"{self._problem()} {self._remedy()}"
@@ -85,6 +87,10 @@ class Unknown:
     def _problem(self) -> str:
         if self.cause == "changed container":
             return f"The container {self.name} failed in the export, and the copy cannot run it with its new settings."
+        if self.cause == "init container":
+            return f"The copy cannot run the init container {self.name}, which is new or has new settings."
+        if self.cause == "invalid objects" and self.name:
+            return f"The result depends on {self.name}, which was left out of the copy as invalid."
         if self.cause == "storage driver":
             return f"A new Pod needs a volume from {self.name}, which does not run in the copy."
         if self.cause == "no definition":
@@ -107,8 +113,12 @@ class Unknown:
     def _remedy(self) -> str:
         if self.cause == "changed container":
             return "Only a real cluster can show whether the change repairs it."
+        if self.cause == "init container":
+            return "Only a real cluster can show whether it succeeds, and so whether its Pods start."
         if self.cause == "storage driver":
             return "Only the real cluster can show whether it gets one."
+        if self.cause == "no definition" and self.name:
+            return "Export again with the guide's command, and with `crds` and that resource among its kinds."
         if self.cause == "no definition":
             return (
                 "Write its plural name with its API group, as in `certificates.cert-manager.io`, or export `crds` too."
@@ -131,7 +141,7 @@ class UnknownResultError(K8sCourseError, TypeError):
 
     Example:
         >>> try:
-        ...     assert not Cluster(export="print-lab").can_i("get", "secrets", user="ann")
+        ...     assert not Cluster(export="print-lab").list("secrets")
         ... except UnknownResultError as error:
         ...     error.unknown.cause
         'kinds not exported'

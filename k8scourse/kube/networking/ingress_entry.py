@@ -44,7 +44,7 @@ def is_ingress_host(objects: Objects, host: str) -> bool:
     """Whether a rule of an Ingress names *host*."""
     return any(
         ingress_routing.host_matches(rule["host"], host)
-        for ingress in objects.list(INGRESSES)
+        for ingress in ingresses_of(objects, host)
         for rule in ingress["spec"].get("rules") or ()
         if rule.get("host")
     )
@@ -70,6 +70,12 @@ def _ingresses_by_host(objects: Objects) -> dict[str, dict[int, Object]]:
     return by_host
 
 
+def has_own_certificate(objects: Objects, host: str) -> bool:
+    """Return whether an Ingress names a TLS Secret for *host* that exists. Otherwise, browsers refuse to connect."""
+    secret = ingress_routing.certificate_for(ingresses_of(objects, host), host)
+    return bool(secret and objects.get("secrets", secret[1], secret[0]))
+
+
 def controller_of(objects: Objects, ingress: Object) -> str | None:
     """Return spec.controller of the Ingress's class, or None if the class does not exist."""
     name = ingress_routing.class_of(ingress)
@@ -77,21 +83,41 @@ def controller_of(objects: Objects, ingress: Object) -> str | None:
     return None if found is None else (found.get("spec") or {}).get("controller", "")
 
 
+def simulated_ingresses(objects: Objects, namespace: str = "") -> list[Object]:
+    """Return the Ingresses that a running ingress-nginx serves. The Pods of other controllers are not known."""
+    ingresses = objects.list(INGRESSES, namespace) if controller_pods(objects) else ()
+    return [ingress for ingress in ingresses if controller_of(objects, ingress) == CONTROLLER]
+
+
 def controller_pods(objects: Objects) -> list[Object]:
     """Return the running ingress-nginx pods of all namespaces."""
+    return objects.derived(_find_controller_pods, objects)
+
+
+def _find_controller_pods(objects: Objects) -> list[Object]:
     return list(running_pods(objects.list("pods"), NGINX_CONTROLLER))
 
 
 def route_ingress(
-    objects: Objects, url: Url, host: str, on_read: ReadListener = ignore_read, only: str = ""
+    objects: Objects,
+    url: Url,
+    host: str,
+    on_read: ReadListener = ignore_read,
+    only: str = "",
+    assumed_class: str | None = None,
 ) -> IngressResult:
     """Route *url* through the controller for *host*, or through the controller named *only*.
 
-    *on_read* is called for each annotation that the controller reads.
+    *on_read* is called for each annotation that the controller reads. The Ingresses of *assumed_class* are served even
+    if there is no such IngressClass, as some real controllers do.
     """
     candidates = ingresses_of(objects, host)
     controllers = {key_of(one): controller_of(objects, one) for one in candidates}
-    served = [one for one in candidates if controllers[key_of(one)] is not None]
+    served = [
+        one
+        for one in candidates
+        if controllers[key_of(one)] is not None or ingress_routing.class_of(one) == assumed_class
+    ]
     if only:
         served = [one for one in served if controllers[key_of(one)] == only]
     if not served and (only or not candidates):

@@ -90,12 +90,15 @@ class Tracer:
         turn: Turn | None = None,
         on_read: ReadListener = ignore_read,
         sender: Object | None = None,
+        assumed_class: str | None = None,
     ) -> None:
         """Prepare a request from *source* to *url*.
 
         *network* holds the policies, by default those in *objects*. *on_read* is notified of annotation reads. *sender*
-        overrides the source pod if its stored status is out of date.
+        overrides the source pod if its stored status is out of date. *assumed_class* is as in `route_ingress`.
         """
+        self._assumed_class = assumed_class
+        self._backend: Backend | None = None
         self._objects = objects
         self._on_read = on_read
         self._servers = servers
@@ -143,6 +146,7 @@ class Tracer:
             end.is_assumed,
             self._doubt,
             unknown,
+            backend=self._backend,
         )
 
     def _unknown_about(self, end: _TraceResult) -> Unknown | None:
@@ -374,7 +378,9 @@ class Tracer:
         if self._is_proxied:
             return self._stop(outcomes.INGRESS, host, outcomes.REACHED, "the Ingress routes to its own controller", 502)
         self._is_proxied = True
-        entry = ingress_entry.route_ingress(self._objects, replace(self._url, host=host), host, self._on_read, only)
+        url = replace(self._url, host=host)
+        entry = ingress_entry.route_ingress(self._objects, url, host, self._on_read, only, self._assumed_class)
+        self._backend = entry.backend
         self._hops.extend(entry.hops)
         if entry.backend is None:
             self._location = entry.location

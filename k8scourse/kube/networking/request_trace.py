@@ -6,6 +6,7 @@ from typing import Any, NamedTuple
 
 from k8scourse.kube.component_helpers.http_messages import HttpResponse
 from k8scourse.kube.machinery.unknown import Unknown, require_known
+from k8scourse.kube.networking.ingress_routing import Backend
 from k8scourse.kube.networking.objects import Object
 from k8scourse.simulation.journal import Reason
 
@@ -89,6 +90,8 @@ class RequestTrace:
     """On the copy of a real cluster, why the outcome is unknown. Otherwise None."""
     notes: tuple[str, ...] = ()
     """What such a copy assumes about the network."""
+    backend: Backend | None = None
+    """The rule by which an Ingress has forwarded the request."""
 
     def __bool__(self) -> bool:
         require_known(self.unknown)

@@ -8,6 +8,7 @@ from hashlib import blake2b
 from typing import NamedTuple
 
 from k8scourse.kube.component_helpers.turns import Turn
+from k8scourse.kube.machinery.objects import controller_of
 from k8scourse.kube.networking.objects import Object, Objects, condition, slices_of
 
 # REJECT fails immediately with "connection refused", whereas DROP causes a timeout.
@@ -172,3 +173,14 @@ def _pick(service: Object, port: Object, targets: Sequence[ServiceEndpoint], cli
     if service["spec"].get("sessionAffinity") == "ClientIP":
         return ranked[0]
     return client.turn.choose(ranked) if client.turn else ranked[0]
+
+
+def turns_to_workloads(objects: Objects, namespace: str, name: str) -> list[Turn]:
+    """Return what directs a request to one Pod of each controller behind a Service. There is always at least one."""
+    service = objects.get("services", name, namespace) or {"spec": {}}
+    addresses: dict[str, str] = {}
+    for port in service["spec"].get("ports") or ():
+        for target in usable(targets_of(objects, service, port)):
+            if pod := target.pod and objects.get("pods", target.pod[1], target.pod[0]):
+                addresses.setdefault((controller_of(pod) or pod["metadata"])["uid"], target.address)
+    return [Turn(toward=address) for address in addresses.values()] or [Turn()]

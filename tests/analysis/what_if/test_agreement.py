@@ -33,10 +33,21 @@ MOUNT = {
     "volumes": [{"name": "data", "persistentVolumeClaim": {"claimName": "notes"}}],
 }
 APPS = ("web", "api", "notes")
+INGRESS_EDITS = [
+    {"op": "remove", "path": "/spec/rules/0"},
+    {"op": "remove", "path": "/spec/rules/1"},
+    {"op": "replace", "path": "/spec/ingressClassName", "value": "other"},
+    {"op": "replace", "path": "/spec/rules/0/http/paths/0/backend/service/port/number", "value": 81},
+    {"op": "replace", "path": "/spec/rules/1/http/paths/0/backend/service/name", "value": "api"},
+]
 
 
 def patch(app, **template):
     return f"kubectl patch deployment {app} -p '{json.dumps({'spec': {'template': template}})}'"
+
+
+def init(app, script):
+    return patch(app, spec={"initContainers": [{"name": "wait", "image": "busybox", "command": ["sh", "-c", script]}]})
 
 
 SETUP = f"""
@@ -47,7 +58,9 @@ kubectl create secret generic api --from-literal=NOTES=http://notes; kubectl set
 kubectl create serviceaccount api; kubectl set serviceaccount deployment api api
 kubectl create role api --verb=get --resource=pods
 kubectl create rolebinding api --role=api --serviceaccount=default:api
-{patch("web", metadata={"labels": {"tier": "front"}})}; {patch("notes", spec=MOUNT)}; sleep 90
+{patch("web", metadata={"labels": {"tier": "front"}})}; {patch("notes", spec=MOUNT)}
+{init("web", "until nc -z api 80; do sleep 2; done")}
+kubectl create ingress shop --class=nginx --rule='shop.test/*=web:80' --rule='/*=notes:80'; sleep 90
 kubectl create pdb web --selector=app=web --min-available=2; kubectl create quota pods --hard=pods=7
 kubectl exec deployment/notes -- touch /data/mark
 """
@@ -55,7 +68,7 @@ kubectl exec deployment/notes -- touch /data/mark
 
 @cache
 def application():
-    cluster = Cluster(nodes=3)
+    cluster = Cluster(nodes=3, addons="ingress-nginx")
     cluster.apply(VOLUMES)
     cluster.shell(SETUP, check=True)
     return cluster
@@ -88,6 +101,9 @@ def random_change(seed):
         f"kubectl set image deployment {app} nginx=nginx:{rng.choice(['1.27', '1.99'])}",
         f"kubectl create rolebinding more --clusterrole=view --serviceaccount=default:{rng.choice(['api', 'default'])}",
         f"kubectl annotate deployment {app} owner=ann",
+        init(app, rng.choice(["exit 1", "true", f"until nc -z {rng.choice([other, 'nope'])} 80; do sleep 2; done"])),
+        policy(app, ingress=[{"from": [{"podSelector": {}}, *rng.choice([[], [{"namespaceSelector": {}}]])]}]),
+        f"kubectl patch ingress shop --type=json -p '{json.dumps([rng.choice(INGRESS_EDITS)])}'",
     ]
     return changes[seed % len(changes)]
 
@@ -108,36 +124,38 @@ def assert_agreement(cluster, script):
         assert harm or impact.lost_state or any(consequences.lesser_effects()), f"{script}\n{impact}"
 
 
-@pytest.mark.parametrize("seed", sample(range(112), range(14)))
+@pytest.mark.parametrize("seed", sample(range(136), range(17)))
 def test_the_result_is_true_exactly_if_nothing_follows_the_change(seed):
     script = random_change(seed)
     impact = application().what_if(script)
     consequences = Consequences(application(), script, impact.seconds)
     effects = [*consequences.harms(), *consequences.lesser_effects()]
     assert bool(impact) == (not effects), f"{script}\n{effects}\n{impact}"
+    assert not (impact.stays_up and any(consequences.failed_visits())), f"{script}\n{impact}"
 
 
-@pytest.mark.parametrize("seed", sample(range(112), range(8)))
+@pytest.mark.parametrize("seed", sample(range(136), range(8)))
 def test_a_copy_that_lacks_kinds_may_not_know_but_never_understates(seed):
     script = random_change(seed)
     real = application().what_if(script)
     kinds = guide_kinds().replace("all", "pods,services,deployments,replicasets").split(",")
-    decisive = ["pdb", "networkpolicies", "configmaps", "pv", "pvc", "nodes", "resourcequotas", "services"]
+    decisive = ["pdb", "networkpolicies", "configmaps", "pv", "pvc", "nodes", "resourcequotas", "services", "ingresses"]
     left_out = random.Random(seed).sample([*decisive, "roles", "rolebindings", "serviceaccounts"], 4)
     answer = load(exported(application(), ",".join(kind for kind in kinds if kind not in left_out))).what_if(script)
     if answer.unknown is None:
         assert (bool(answer), answer.stays_up) in ((False, False), (False, real.stays_up), (bool(real), real.stays_up))
 
 
-@pytest.mark.parametrize("seed", sample(range(56), [0, 2, 4, 6]))
-def test_the_guides_export_is_unsure_only_about_secrets(seed):
+@pytest.mark.parametrize("seed", sample(range(136), [0, 2, 4, 6, 14, 15, 16]))
+def test_the_guides_export_agrees_unless_a_secret_or_an_init_container_decides(seed):
     script = random_change(seed)
     real = application().what_if(script)
     answer = load(exported(application(), guide_kinds())).what_if(script)
-    if answer.unknown is None:
-        assert (bool(answer), answer.stays_up) == (bool(real), real.stays_up), f"{real}\n{answer}"
-    else:
-        assert answer.unknown.resources == ("secrets",)
+    if answer.unknown is not None:
+        assert answer.unknown.resources == ("secrets",) or answer.unknown.cause == "init container"
+    elif (bool(answer), answer.stays_up) != (bool(real), real.stays_up):
+        assert "`wait`" in "".join(harm.cause for harm in real.harms), f"{real}\n{answer}"
+        assert any("`wait` of web" in note for note in answer.notes), f"{real}\n{answer}"
 
 
 @pytest.mark.parametrize("name", sample([fault.id for fault in all_faults()], ["target-port"]))

@@ -18,7 +18,9 @@ LOCK = {
 
 def test_the_reclaim_policy_of_a_stand_in_is_no_fact():
     change = "kubectl delete pvc data-db-0 -n shop --wait=false"
-    assert load(exported(kinds=guide_kinds())).what_if(change).lost_state
+    impact = load(exported(kinds=guide_kinds())).what_if(change)
+    assert impact.lost_state
+    assert ([gap.cause for gap in impact.gaps], impact.harms) == (["storage driver"], ())
     assert load(exported(kinds="nodes,all")).what_if(change).unknown.cause == "stand-ins"
 
 

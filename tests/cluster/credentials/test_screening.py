@@ -3,7 +3,6 @@
 import json
 import re
 from base64 import b64encode
-from importlib.resources import files
 
 import pytest
 import yaml
@@ -12,7 +11,7 @@ from k8scourse import Cluster
 from k8scourse.cluster.credentials.private_files import Private, why_private
 from k8scourse.cluster.credentials.screening import screen
 from k8scourse.host.workspace import MemoryWorkspace
-from tests.support.exports import as_file, exported
+from tests.support.exports import as_file, exported, sample_listing
 
 WORD = "madeup-7311"
 ENCODED = b64encode(WORD.encode()).decode()
@@ -150,7 +149,7 @@ def test_a_password_in_a_url_can_have_any_character(url: str, password: str) -> 
 
 
 def test_a_cluster_without_credentials_is_unchanged() -> None:
-    sample = yaml.safe_load((files("k8scourse.cluster.export") / "recorded/print-lab.yaml").read_text("utf-8"))
+    sample = sample_listing()
     objects = [
         item for item in (*sample["items"], *json.loads(as_file(exported()))["items"]) if item["kind"] != "Secret"
     ]

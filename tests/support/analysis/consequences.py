@@ -13,6 +13,7 @@ from k8scourse.kube.kubelet.kubelet import Kubelet
 from k8scourse.kube.networking.objects import INGRESSES
 
 Object = dict[str, Any]
+_STRANGER = "198.51.100.7"
 
 
 def _app(pod: Object) -> str:
@@ -70,6 +71,11 @@ def _requests(cluster: Cluster) -> dict[tuple[str, str], bool]:
     return results
 
 
+def _urls(cluster: Cluster) -> list[str]:
+    rules = [rule for ingress in cluster.view.informers.list(INGRESSES) for rule in ingress["spec"].get("rules", ())]
+    return [f"http://{rule.get('host', 'a')}{path['path']}" for rule in rules for path in rule["http"]["paths"]]
+
+
 def _pages(cluster: Cluster, urls: list[str]) -> list[object]:
     """Return the status and the program that answers each of *urls*, and what the shop's visitors get."""
     traces = [cluster.view.trace(url, "outside") for url in urls]
@@ -104,6 +110,11 @@ class Consequences:
         self._usual = _Run(cluster, "true", seconds)
         self._changed = _Run(cluster, script, seconds)
 
+    def failed_visits(self) -> Iterator[str]:
+        """Yield the addresses of Ingresses that answer only without the change."""
+        usual, changed = self._usual.cluster, self._changed.cluster
+        return (url for url in _urls(usual) if usual.request("outside", url) and not changed.request("outside", url))
+
     def harms(self) -> Iterator[str]:
         """Yield the failures, outages, new problems, failed requests, missing files and changed permissions."""
         usual, changed = self._usual.cluster, self._changed.cluster
@@ -123,14 +134,16 @@ class Consequences:
     def lesser_effects(self) -> Iterator[str]:
         """Yield the pages and connections that differ, and what fails when every Pod is replaced."""
         usual, changed = self._usual.cluster, self._changed.cluster
-        rules = [rule for ingress in usual.view.informers.list(INGRESSES) for rule in ingress["spec"].get("rules", ())]
-        urls = [f"http://{rule.get('host', 'a')}{path['path']}" for rule in rules for path in rule["http"]["paths"]]
+        urls = _urls(usual)
         if _pages(usual, urls) != _pages(changed, urls):
             yield "a page changes"
         old, new = _examples(usual), _examples(changed)
         for client, server in permutations(old.keys() & new.keys(), 2):
             if bool(usual.connect(old[client], old[server], 80)) != bool(changed.connect(new[client], new[server], 80)):
                 yield f"the connection from {client} to {server} changes"
+        for app in old.keys() & new.keys():
+            if bool(usual.connect(_STRANGER, old[app], 80)) != bool(changed.connect(_STRANGER, new[app], 80)):
+                yield f"the connection from an outside address to {app} changes"
         restarted = (_Run(side, "kubectl delete pods --all -A --wait=false", 180).cluster for side in (usual, changed))
         expected, found = (Counter(map(_app, _ready(side))) for side in restarted)
         yield from (f"{app} does not start again" for app in expected - found)
