@@ -13,7 +13,7 @@ import subprocess
 import sys
 import zipfile
 from collections.abc import Iterable, Sequence
-from contextlib import suppress
+from contextlib import closing, suppress
 from dataclasses import asdict
 from importlib import metadata
 from pathlib import Path
@@ -28,6 +28,7 @@ from k8scourse.errors import K8sCourseError
 from k8scourse.grading.classroom.assigned import write_record
 from k8scourse.grading.classroom.course import OVERRIDES_FILE, Assignment, Course
 from k8scourse.grading.classroom.lesson_tasks import PROJECT
+from k8scourse.grading.gradebook.book import Gradebook
 from k8scourse.grading.gradebook.overrides_file import read_overrides
 from k8scourse.grading.gradebook.repairs_file import REPAIRS_FILE, read_repairs
 from k8scourse.host.atomic import atomic_write_binary
@@ -115,6 +116,7 @@ def write_autograder(folder: Path, course: Course, assignment: Assignment) -> Pa
             "dropped_faults": sorted(assignment.dropped_faults),
             "accept_variant": sorted(assignment.accept_variant),
             "known": sorted(course.exercise_ids),
+            "moment": _moment(course, assignment),
             **_decisions(course, assignment),
         }
         (staging / SETTINGS).write_text(json.dumps(settings) + "\n", "utf-8")
@@ -124,6 +126,14 @@ def write_autograder(folder: Path, course: Course, assignment: Assignment) -> Pa
         file.flush()
         _test(Path(file.name))
     return archive
+
+
+def _moment(course: Course, assignment: Assignment) -> str:
+    """Return when the answers came out, or "". That takes a run of the grader, so no gradebook is created here."""
+    if not (course.folder / "grades" / assignment.name).is_dir():
+        return ""
+    with closing(Gradebook(course.gradebook, course.folder / OVERRIDES_FILE)) as gradebook:
+        return gradebook.moment(assignment.name)
 
 
 def _decisions(course: Course, assignment: Assignment) -> dict[str, list[object]]:

@@ -23,12 +23,14 @@ from k8scourse.grading.execution.workers import Worker
 from k8scourse.grading.lms.gradescope import SYSTEM, results
 from k8scourse.grading.lms.layout import SingleSubmissionLayout
 from k8scourse.grading.sanitize import printable
+from k8scourse.grading.scores.check_view import is_shown_by_check
 from k8scourse.grading.scores.final_grades import GradeOverride, compute_final_grades
 from k8scourse.grading.scores.grades import LearnerGrades
 from k8scourse.grading.submissions.archives import ExtractionResult
 from k8scourse.grading.submissions.discovery import Submission, find_submissions
 from k8scourse.grading.submissions.doubts import CONTRADICTION
 from k8scourse.grading.submissions.receipts import find_hand_ins
+from k8scourse.grading.timestamps import normalize_timestamp
 from k8scourse.host.atomic import atomic_write
 from k8scourse.tasks.answer_cells import as_answers
 from k8scourse.tasks.variants import SELF_STUDY
@@ -87,15 +89,39 @@ def grade_submission(home: Path) -> dict[str, Any]:
         entry = entry._replace(on_roster=True)
         grader = replace(grader, accept_variant=frozenset({entry.learner.id}))
         notices.append(_UNLISTED)
+    settings = _settings(home)
+    if settings["moment"]:
+        grader = replace(grader, informed=frozenset({entry.learner.id}))
     with closing(Worker()) as worker:
         record = grader.grade(entry, worker)
-    settings = _settings(home)
     overrides = {
         task: GradeOverride(**one) for learner, task, one in settings["overrides"] if learner == record.learner
     }
     tasks = {task.id: task for task in assignment.exercises}
+    withheld = []
+    for grade in record.grades:
+        decision = overrides.get(grade.exercise, GradeOverride())
+        if settings["moment"] or not is_shown_by_check(tasks[grade.exercise], record.attempts(grade), decision):
+            withheld.append(grade.exercise)
     record, comments = _final(record, entry, assignment, overrides)
-    return results(record, tasks, notices, comments)
+    if settings["moment"] and settings["moment"] <= normalize_timestamp(_metadata(home).get("created_at")):
+        record = _without_later_points(record, overrides)
+    return results(record, tasks, notices, comments, withheld)
+
+
+def _without_later_points(record: LearnerGrades, overrides: Mapping[str, GradeOverride]) -> LearnerGrades:
+    """Make the points of a submission from after the answers came out pending, unless the instructor has set them."""
+    grades = []
+    for grade in record.grades:
+        decision = overrides.get(grade.exercise, GradeOverride())
+        is_decided = decision.earned is not None and decision.fingerprint == grade.fingerprint
+        pending = replace(grade, earned=None, reason="it came after the answers were given out", reason_code="")
+        grades.append(pending if grade.earned and not is_decided else grade)
+    return replace(record, grades=tuple(grades))
+
+
+def _metadata(home: Path) -> dict[str, Any]:
+    return json.loads((home / "submission_metadata.json").read_text("utf-8"))
 
 
 def self_test(home: Path) -> str:
@@ -137,7 +163,6 @@ def _final(
 
 def _entry(home: Path, roster: Path) -> GradingEntry:
     """Match the submission to a learner. For a group, use the first member who is on the roster."""
-    about = json.loads((home / "submission_metadata.json").read_text("utf-8"))
     accounts = [
         Account(
             SYSTEM,
@@ -145,7 +170,7 @@ def _entry(home: Path, roster: Path) -> GradingEntry:
             user.get("name", ""),
             user.get("email", ""),
         )
-        for user in about.get("users", ())
+        for user in _metadata(home).get("users", ())
     ]
     found = find_submissions(
         home,

@@ -179,7 +179,7 @@ def _add_demo(folder: Path) -> int:
     options = argparse.ArgumentParser()
     add_run_options(options)
     job = GradingJob.of(course, course.assignments[demo.ASSIGNMENT])
-    args = options.parse_args(["--jobs", "1"])
+    args = options.parse_args(["--jobs", "1", "--give-out-answers"])
     grade.run(args, job, io.StringIO())
     demo.grade_essays(folder)
     grade.run(args, job, io.StringIO())

@@ -48,7 +48,7 @@ from k8scourse.grading.reports.console import (
     with_progress,
 )
 from k8scourse.grading.reports.delivery import Delivery, feedback_notebooks, lms_file_names
-from k8scourse.grading.reports.embargo import Embargo
+from k8scourse.grading.reports.embargo import Embargo, describe_chances
 from k8scourse.grading.reports.exports import FINAL_GRADES_FILE
 from k8scourse.grading.reports.live_view import POLL_SECONDS, LabProgress, lines
 from k8scourse.grading.reports.losses import fallen_grades, loss_warnings, summarize_losses, write_losses
@@ -246,9 +246,9 @@ def _grade_entries(
     pool, jobs = _create_pool(args, len(entries))
     try:
         entries, attention = gradebook.date_uploads(entries, job.rules, received, dry_run=args.dry_run)
-        embargo = Embargo(entries, job.grader.items, job.rules, history.clock())
-        reveals = {entry.learner.id: embargo.open_exercises(entry.learner.id) for entry in entries}
-        job = replace(job, grader=replace(job.grader, reveals=reveals))
+        is_given_out = args.give_out_answers or gradebook.are_answers_out(job.assignment.name, job.grader.items)
+        embargo = Embargo.of(entries, job.rules, history.clock(), is_given_out=is_given_out)
+        job = replace(job, grader=replace(job.grader, informed=embargo.informed))
         _grade_with_progress(job.grader, entries, grade_log, pool, jobs)
         graded = grade_log.read([entry.learner.id for entry in entries])
         if (rulings := carried_over(job.grader.rulings, gradebook, graded)) != job.grader.rulings:
@@ -259,14 +259,9 @@ def _grade_entries(
         if shared_ids := _shared_ids(entries, grade_log):
             entries = [one if one.submission else one._replace(doubts=(*one.doubts, *shared_ids)) for one in entries]
             _grade_with_progress(job.grader, entries, grade_log, pool, jobs)
-        outputs = Outputs(job.out, job.grader.items, entries, grade_log, gradebook, job.rules)
-        update = (
-            outputs.raw_scores(),
-            outputs.people,
-            outputs.exercises,
-            current_author(args.author, args.reason),
-            job.rules,
-        )
+        outputs = Outputs(job.out, job.grader.items, entries, grade_log, gradebook, embargo)
+        author = current_author(args.author, args.reason)
+        update = outputs.raw_scores(), outputs.people, outputs.exercises, author, job.rules
         if _graded_before(job) and not gradebook.has_grades(list(outputs.titles)):
             problem = "the gradebook has no record of the previous run, so earlier attempts and releases do not count"
             attention[problem] = ["restore it from a backup if you need them"]
@@ -274,19 +269,16 @@ def _grade_entries(
             one.learner.id: find_hand_ins(one.submission, job.assignment.name) for one in entries if one.submission
         }
         audit = GradeAudit(job.assignment, hand_ins)
-        write = partial(
-            gradebook.write,
-            *update,
-            review=audit.review,
-            grade_again=partial(_graded_again, job.grader, pool),
-            were_reports_sent=not args.unsent_reports,
-        )
+        grade_again = partial(_graded_again, job.grader, pool)
+        write = partial(gradebook.write, *update, review=audit.review, grade_again=grade_again)
         if args.dry_run:
             print_changes(write(dry_run=True), outputs.people, out)
             print("nothing was changed; to apply the changes, rerun without --dry-run", file=out)
         else:
             unreported = UnreportedChanges(job.out, gradebook)
             write()
+            if embargo.are_answers_out:
+                gradebook.give_out_answers(job.assignment.name, outputs.exercises, outputs.raw_scores(), author)
             changes = unreported.of(outputs.titles)
             folder.claim([*output_names(entries), *lms_file_names(entries, job.sheet)])
             write_changes(job.out, changes, outputs.scores_and_grades(), outputs.people)
@@ -413,9 +405,22 @@ def _write_outputs(job: GradingJob, outputs: Outputs, audit: GradeAudit, attenti
     counts = pluralize(len(outputs.people), "learner"), pluralize(len(outputs.exercises), "exercise")
     print(f"{', '.join(counts)}; digest {digest[:16]}", file=out)
     print(f"wrote {FINAL_GRADES_FILE}, the raw scores and the reports to {job.out}", file=out)
+    print(*_embargo_lines(job, outputs), sep="\n", file=out)
     has_pending = any(item.pending for item in outputs.statistics)
     purpose = "grade the pending answers" if has_pending else "see what the class found hard"
     print(f"to {purpose}, run `k8scourse course review {job.rules.assignment}`", file=out)
+
+
+def _embargo_lines(job: GradingJob, outputs: Outputs) -> Iterator[str]:
+    if not outputs.embargo.are_answers_out:
+        yield "The answers are not out, so the reports and the LMS files have only what each learner's Check shows."
+        yield f"  {printable(describe_chances(outputs.embargo.chances, job.rules))}"
+        yield f"  To give out the answers now, run `k8scourse course grade {job.assignment.name} --give-out-answers`."
+        return
+    yield "The answers are out. Work that comes later raises a grade only if you set its points."
+    if waiting := [name for name in outputs.people if name not in outputs.embargo.informed]:
+        names = printable(", ".join(waiting))
+        yield f"  Until their own or their group's deadline, these learners get only what Check shows: {names}"
 
 
 def _write_lms_files(

@@ -20,9 +20,13 @@ def add_run_options(parser: argparse.ArgumentParser, *, has_modes: bool = True) 
     if has_modes:
         add("--watch", action="store_true", help="monitor incoming submissions and show which learners are stuck")
         add("--dry-run", action="store_true", help="show grade changes without updating the gradebook")
-        add("--unsent-reports", action="store_true", help="no report has gone out yet, so later answers count in full")
+        add(
+            "--give-out-answers",
+            action="store_true",
+            help="write the full reports and all grades now, although late work can still earn points; this is final",
+        )
     else:
-        parser.set_defaults(watch=False, dry_run=False, unsent_reports=False)
+        parser.set_defaults(watch=False, dry_run=False, give_out_answers=False)
     add(
         "--received",
         action="append",

@@ -72,9 +72,10 @@ def _settings(args: argparse.Namespace, job: grade.GradingJob) -> ReviewSettings
 
 
 def _review(args: argparse.Namespace, name: str, job: grade.GradingJob, load: JobLoader) -> AssignmentReview:
-    def run_grading(received: Sequence[str]) -> str:
+    def run_grading(received: Sequence[str], give_out_answers: bool) -> str:
         messages = io.StringIO()
-        options = argparse.Namespace(**{**vars(args), "received": [*args.received, *received]})
+        changed = {"received": [*args.received, *received], "give_out_answers": give_out_answers}
+        options = argparse.Namespace(**(vars(args) | changed))
         grade.run(options, load(name, True), messages)
         return messages.getvalue()
 

@@ -1,6 +1,7 @@
 """A class's grading policy, as course.yaml states it."""
 
 import hashlib
+import math
 import re
 from collections.abc import Sequence
 from dataclasses import dataclass, field, replace
@@ -22,6 +23,8 @@ _DURATION = re.compile(r"\+?\s*(\d{1,4})\s*(m|min|minutes?|h|hours?|d|days?|w|we
 _EXTENSION = "extension"
 _EXCUSED = "excused"
 _LONG_AGO = datetime(2000, 1, 1, tzinfo=UTC)
+_MAX_LATE_DAYS = 36_500
+"""Keeps a tiny penalty from leading to a year that no calendar has."""
 
 
 @dataclass(frozen=True, slots=True)
@@ -54,6 +57,19 @@ class Deadline:
         """Until when the learner can hand in without a penalty."""
         grace = self.late.grace if self.late else timedelta()
         return self.open_until and end_of_period(self.open_until.astimezone(self.zone), grace)
+
+    @property
+    def closes(self) -> datetime | None:
+        """The time after which work earns nothing, or None if late work always earns points."""
+        if self.due is None or self.late is None:
+            return None
+        late = self.late
+        periods = [] if late.refused_after is None else [late.refused_after]
+        if late.at_most >= 100 and late.per_day > 0:
+            # The day on which the penalty reaches 100% is the first that earns nothing.
+            periods.append(timedelta(days=min(math.ceil(100 / late.per_day) - 1, _MAX_LATE_DAYS)))
+        due = self.due.astimezone(self.zone)
+        return max(end_of_period(due, min(periods)), end_of_period(due, late.grace)) if periods else None
 
 
 @dataclass(frozen=True)

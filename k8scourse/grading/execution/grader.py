@@ -110,8 +110,8 @@ class Grader:
     """The learners who may have used any variant that was handed out."""
     omitted: frozenset[str] = frozenset()
     """The tasks and questions that were handed out, and whose answers are ignored."""
-    reveals: Mapping[str, Sequence[str]] = field(default_factory=dict)
-    """The exercises whose explanations withhold nothing, by learner."""
+    informed: frozenset[str] = frozenset()
+    """The learners who get the answers. Only their explanations withhold nothing, and need the search for a fix."""
     rulings: CourseRulings = field(default_factory=dict)
 
     @property
@@ -132,7 +132,7 @@ class Grader:
             records = [[one.seed, repr(task.assigned.get(one.seed))] for one in self.variants(task, entry.learner)]
             graded.append([task.id, task.grading_digest, records, task.id in self.regrade])
         graded += [[question.id, question.version] for question in self.questions]
-        graded += [sorted(self.dropped_faults), sorted(self.omitted), self.reveals.get(entry.learner.id, [])]
+        graded += [sorted(self.dropped_faults), sorted(self.omitted), entry.learner.id in self.informed]
         typed = submission.typed_names if submission else ()
         owner = [entry.learner.id, entry.on_roster, entry.doubts, typed, entry.learner.team, entry.standing]
         owner += entry.foreign_uploads
@@ -404,7 +404,7 @@ class _Grading:
         if scored is None or scored["earned"] == scored["points"] or _is_undecided(scored):
             return grade
         checked = task if scored["version"] == task.version else at_version(task, scored["version"])
-        reveals = task.id in self.grader.reveals.get(self.entry.learner.id, ())
+        reveals = self.entry.learner.id in self.grader.informed
         answers = attempt.answers
         reply = self.grader.evaluate(checked, attempt.variant, answers, self._call, explains=True, reveals=reveals)
         if "error" in reply:

@@ -116,7 +116,8 @@ def _check(request: WorkerRequest) -> Reply:
     variant, max_steps = task.variant(request["seed"]), request["max_steps"]
     memory = _open_cache(request["memory"]) if request["memory"] else None
     task.correct_answers(variant)  # An exam reads them from its catalog, which the sandbox cannot.
-    options = {"max_steps": max_steps, "explains": request["explains"], "reveals": request["reveals"], "cache": memory}
+    options = {"max_steps": max_steps, "compares": request["explains"], "cache": memory}
+    options |= {"explains": request["reveals"], "reveals": request["reveals"]}
     options["rulings"] = {case: Ruling(*ruling) for case, ruling in request["rulings"].items()}
     try:
         result = run_sandboxed(lambda: check_answer(task, variant, request["answers"], **options))

@@ -39,7 +39,7 @@ def make_check_request(
     """Return a request that checks *answers*. The reply is {result} or {error}.
 
     *memory* is the cache file in which the workers on one machine share simulation results. Only a request that
-    *explains* gets the diagnoses and the `mistakes`. If it also *reveals*, they withhold nothing.
+    *explains* gets the evidence and the `mistakes`. If it also *reveals*, nothing is withheld, and a fix is sought.
     """
     options = {"max_steps": max_steps, "memory": str(memory or ""), "explains": explains, "reveals": reveals}
     ruled = {case: [ruling.is_accepted, ruling.reason] for case, ruling in (rulings or {}).items()}

@@ -1,66 +1,95 @@
-"""Keeps a learner from earning points with the answers in their own report.
+"""Records when an assignment's answers came out, and keeps a learner from earning points with them.
 
-A report goes out after the deadline, but late work can still earn points. So the gradebook records when a report first
-had the key of an exercise, and which answers it knew then. If a later answer would raise the grade, the grade is
-pending. Suppose that Ada has 0 of 10, reads her report, and hands in the right option a day late. She does not get 9
-until her instructor sets those points.
+Late work can still earn points after that moment. So the gradebook also records which attempts it knew then. If a later
+one would raise a grade, the grade is pending. Suppose that Ada has 0 of 10, reads her report, and hands in the right
+option a day late. She does not get 9 until her instructor sets those points.
+
+The assignment's own row in `ANSWER_KEYS` has no learner. Releases up to 0.10.0 wrote no such row, and only the rows of
+the learners whose reports had the results of hidden goals.
 """
 
+from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
 
 from sqlalchemy import Connection
 
 from k8scourse.grading.classroom.written import GradedItem
-from k8scourse.grading.gradebook import history, rows
+from k8scourse.grading.gradebook import records, rows
 from k8scourse.grading.gradebook.tables import ANSWER_KEYS, ATTEMPTS
+from k8scourse.grading.sanitize import digest
+from k8scourse.grading.scores.check_view import has_hidden_results
 from k8scourse.grading.scores.final_grades import FinalGrades, GradeOverride
-from k8scourse.grading.scores.grades import Grade
-from k8scourse.grading.timestamps import format_timestamp
-from k8scourse.tasks.exams.model import Exam
-from k8scourse.tasks.model import Task
+from k8scourse.grading.scores.grades import Grade, LearnerGrades
 
 Attempts = Mapping[str, Sequence[Grade]]
 """One learner's attempts by exercise."""
 
+Keys = Mapping[str, rows.Row]
+"""One learner's rows of `ANSWER_KEYS`, by exercise."""
 
-def has_answer_key(item: GradedItem) -> bool:
-    """Return whether a report on an item tells more than the learner's Check does."""
-    return isinstance(item, Exam) or (isinstance(item, Task) and item.has_hidden_goals)
+_CLASS = ""
+_LATER_TEXT = "this written answer came after the answers were given out; enter the points that it should earn"
 
 
-def record(connection: Connection, learner: str, attempts: Attempts) -> None:
-    """Note that a learner's report is about to have the keys of these exercises, unless it had them before."""
-    recorded = {row["exercise"] for row in rows.select(connection, ANSWER_KEYS, [learner])}
-    now = format_timestamp(history.clock())
-    added = []
-    for exercise in sorted(attempts.keys() - recorded):
-        remembered = [row for row in rows.select(connection, ATTEMPTS, [learner]) if row["exercise"] == exercise]
-        answers = {row[name] for row in remembered for name in ("fingerprint", "upload")}
-        answers |= {name for grade in attempts[exercise] for name in (grade.fingerprint, grade.upload)}
-        added.append({"learner": learner, "exercise": exercise, "at": now, "answers": " ".join(sorted(answers))})
+def moment(connection: Connection, assignment: str) -> str:
+    """Return the time in UTC at which an assignment's answers came out, or ""."""
+    recorded = {row["exercise"]: row["at"] for row in rows.select(connection, ANSWER_KEYS, [_CLASS])}
+    return recorded.get(assignment, "")
+
+
+def has_earlier_keys(connection: Connection, items: Sequence[GradedItem]) -> bool:
+    """Return whether a report has given away the hidden goals of one of the *items*."""
+    hidden = [item.id for item in items if has_hidden_results(item)]
+    return connection.execute(ANSWER_KEYS.select().where(ANSWER_KEYS.c.exercise.in_(hidden))).first() is not None
+
+
+def record(
+    connection: Connection, assignment: str, items: Sequence[GradedItem], graded: Iterable[LearnerGrades], now: str
+) -> None:
+    """Note that an assignment's answers come out now, with the attempts so far. An earlier key keeps its time."""
+    # Migration 0008 has added rows for all exercises, including those whose reports gave nothing away.
+    others = [item.id for item in items if not has_hidden_results(item)]
+    connection.execute(ANSWER_KEYS.delete().where(ANSWER_KEYS.c.exercise.in_(others)))
+    added = [{"learner": _CLASS, "exercise": assignment, "at": now, "answers": ""}]
+    for own in graded:
+        recorded = {row["exercise"] for row in rows.select(connection, ANSWER_KEYS, [own.learner])}
+        stored = rows.select(connection, ATTEMPTS, [own.learner])
+        attempts = [*(records.attempt_from_row(row, is_collected=False) for row in stored), *own.earlier, *own.grades]
+        for name in sorted({grade.exercise for grade in own.grades} - recorded):
+            known = sorted({_identity(grade) for grade in attempts if grade.exercise == name})
+            added.append({"learner": own.learner, "exercise": name, "at": now, "answers": " ".join(known)})
     rows.insert(connection, ANSWER_KEYS, added)
 
 
-def forget(connection: Connection, exercises: Iterable[str]) -> None:
-    """Treat the keys of these exercises as never written."""
-    connection.execute(ANSWER_KEYS.delete().where(ANSWER_KEYS.c.exercise.in_(list(exercises))))
+def load(
+    connection: Connection, assignment: str, items: Sequence[GradedItem], learners: Sequence[str]
+) -> Mapping[str, Keys]:
+    """Return the keys of each learner. A learner or a task that was added after the moment had no attempts then."""
+    at = moment(connection, assignment)
+    ids = {item.id for item in items if at or has_hidden_results(item)}
+    blank = {name: {"at": at, "answers": ""} for name in ids} if at else {}
+    keys: defaultdict[str, dict[str, rows.Row]] = defaultdict(blank.copy)
+    for row in rows.select(connection, ANSWER_KEYS, learners):
+        if row["exercise"] in ids:
+            keys[row["learner"]][row["exercise"]] = row
+    return keys
 
 
 def without_later_gains(
     final: FinalGrades,
     attempts: Attempts,
     decisions: Mapping[str, GradeOverride],
-    keys: Mapping[str, rows.Row],
+    keys: Keys,
     compute: Callable[[Attempts, Mapping[str, GradeOverride]], FinalGrades],
 ) -> FinalGrades:
-    """Make each grade pending that is higher because of an answer from after its key.
+    """Make each grade pending that is higher because of an answer from after the answers came out.
 
     Args:
         final: A learner's final grades.
         attempts: The attempts from which they follow.
         decisions: What the instructor has entered for the learner.
-        keys: The learner's rows of `ANSWER_KEYS`, by exercise.
+        keys: When the answers came out for the learner.
         compute: Returns the final grades for other attempts and decisions.
     """
     marks = []
@@ -71,6 +100,9 @@ def without_later_gains(
         key = keys.get(mark.exercise)
         # An LMS may have replaced the earlier upload, which is no reason to doubt its score here.
         earlier = [replace(grade, is_collected=True) for grade in own if key is None or _is_before(grade, key)]
+        if key and mark.state == "pending" and own[-1].status == "written" and not _is_before(own[-1], key):
+            marks.append(replace(mark, attention="; ".join(filter(None, [_LATER_TEXT, mark.attention]))))
+            continue
         if is_decided or not mark.earned or len(earlier) == len(own):
             marks.append(mark)
             continue
@@ -80,15 +112,20 @@ def without_later_gains(
             marks.append(mark)
             continue
         attention = (
-            f"an answer that came after the report with the answer key would raise it from {before:g} to "
-            f"{mark.earned:g}; set the points, or grade with `--unsent-reports` if nobody has received a report"
+            f"work that came after the answers were given out would raise it from {before:g} to {mark.earned:g}; "
+            "set the points"
         )
-        notes = ("this answer came after your report, so your instructor decides whether it counts",)
+        notes = ("this work came after the answers were given out, so your instructor decides whether it counts",)
         marks.append(replace(mark, earned=None, counts=True, notes=notes, attention=attention))
     return replace(final, marks=tuple(marks))
 
 
+def _identity(grade: Grade) -> str:
+    """Identify an attempt. Where the last one counts, sending an earlier file again is a new attempt."""
+    return digest([grade.upload or grade.fingerprint, grade.at, grade.is_collected])[:20]
+
+
 def _is_before(grade: Grade, key: rows.Row) -> bool:
     """Return whether an attempt cannot have used the key. One without a time can, if it was not known then."""
-    is_known = not {grade.fingerprint, grade.upload}.isdisjoint(key["answers"].split())
+    is_known = not {_identity(grade), grade.fingerprint, grade.upload}.isdisjoint(key["answers"].split())
     return grade.status == "missing" or is_known or "" < grade.at < key["at"]

@@ -23,7 +23,6 @@ from k8scourse.grading.gradebook.overrides_file import Overrides
 from k8scourse.grading.gradebook.repairs_file import REPAIRS_FILE, read_repairs, write_repairs
 from k8scourse.grading.gradebook.senders import PresentUploads
 from k8scourse.grading.gradebook.tables import (
-    ANSWER_KEYS,
     ATTEMPTS,
     CHANGES,
     EARLIER_SCORES,
@@ -104,19 +103,14 @@ class Gradebook:
         *,
         review: Review | None = None,
         grade_again: Callable[[Grade], Grade] | None = None,
-        were_reports_sent: bool = True,
         dry_run: bool = False,
     ) -> list[GradebookChange]:
         """Store check results, compute final grades and return the changes.
 
         Earlier attempts are kept even if a later collection omits them, and *grade_again* applies the rulings to them.
-        The *rules* apply only to *exercises*.
-        Unless *reports were sent*, the answer keys in earlier ones hold back no grade. A dry run leaves the database
-        unchanged.
+        The *rules* apply only to *exercises*. A dry run leaves the database unchanged.
         """
         with write_transaction(self._engine, dry_run=dry_run) as connection:
-            if not were_reports_sent:
-                answer_keys.forget(connection, (exercise.id for exercise in exercises))
             decisions = overrides.load(connection, self.overrides_file)
             rules = rules or GradingPolicy()
             changes = _store_run(connection, graded, people, exercises, rules, decisions, grade_again, review)
@@ -146,11 +140,24 @@ class Gradebook:
                 )
         return previews
 
-    def record_answer_keys(self, keys: Mapping[str, answer_keys.Attempts]) -> None:
-        """Note the exercises whose keys each learner's report is about to have, with the attempts so far."""
+    def moment(self, assignment: str) -> str:
+        """Return the time in UTC at which an assignment's answers came out, or ""."""
         with write_transaction(self._engine) as connection:
-            for learner, attempts in keys.items():
-                answer_keys.record(connection, learner, attempts)
+            return answer_keys.moment(connection, assignment)
+
+    def are_answers_out(self, assignment: str, items: Sequence[GradedItem]) -> bool:
+        """Return whether an assignment's answers have come out, even if only in the reports of an earlier release."""
+        with write_transaction(self._engine) as connection:
+            return bool(answer_keys.moment(connection, assignment)) or answer_keys.has_earlier_keys(connection, items)
+
+    def give_out_answers(
+        self, assignment: str, items: Sequence[GradedItem], graded: Iterable[LearnerGrades], author: Author
+    ) -> None:
+        """Record that an assignment's answers come out now, unless they have before. Call this after `write`."""
+        with write_transaction(self._engine) as connection:
+            if not answer_keys.moment(connection, assignment):
+                answer_keys.record(connection, assignment, items, graded, author.now())
+                _record_changes(connection, [GradebookChange("answers", "", assignment, "", "given out")], author)
 
     def overrides(self) -> Overrides:
         """Return everything that instructors have entered, whether or not a run has applied it."""
@@ -382,16 +389,12 @@ def _store_run(
     changes: list[GradebookChange] = []
     now = history.clock()
     exams = {exercise.id for exercise in exercises if isinstance(exercise, PrivateExam)}
-    with_key = {exercise.id for exercise in exercises if answer_keys.has_answer_key(exercise)}
     for batch in _batches(graded):
         _store_results(connection, batch, people)
         attempts = _update_attempts(connection, batch, grade_again)
         released = _released_exercises(connection)
         scores = rows.select(connection, EARLIER_SCORES, list(attempts)) if exams else ()
-        keys: defaultdict[str, dict[str, rows.Row]] = defaultdict(dict)
-        for row in rows.select(connection, ANSWER_KEYS, list(attempts)):
-            if row["exercise"] in with_key:  # The rows from before migration 0008 are about all exercises.
-                keys[row["learner"]][row["exercise"]] = row
+        keys = answer_keys.load(connection, rules.assignment, exercises, list(attempts))
         finals = []
         for record in batch:
             learner = people[record.learner]

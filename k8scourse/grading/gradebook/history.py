@@ -9,7 +9,7 @@ from datetime import UTC, datetime
 from k8scourse.grading.timestamps import format_timestamp
 
 ChangeKind = str
-"""grade, points, comment, withdrawn, repair or release."""
+"""grade, points, comment, withdrawn, repair, release or answers."""
 
 
 @dataclass(frozen=True, slots=True)

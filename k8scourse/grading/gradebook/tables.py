@@ -84,7 +84,7 @@ ANSWER_KEYS = Table(
     Column("at", String(_TIME), nullable=False),
     Column("answers", Text, nullable=False),
 )
-"""When a report first had the key of an exercise, and the fingerprints and upload IDs that were known then."""
+"""When the answers came out, and the attempts that were known then. See `answer_keys.py`."""
 
 DECISIONS = Table(
     "decisions",

@@ -5,7 +5,7 @@ https://gradescope-autograders.readthedocs.io/en/latest/specs/.
 """
 
 import re
-from collections.abc import Iterator, Mapping, Sequence
+from collections.abc import Collection, Iterator, Mapping, Sequence
 from pathlib import Path
 from typing import Any
 
@@ -17,11 +17,13 @@ from k8scourse.grading.classroom.accounts import Account
 from k8scourse.grading.lms.layout import GRADESCOPE_METADATA as METADATA
 from k8scourse.grading.lms.layout import Owner, SubmissionTime
 from k8scourse.grading.sanitize import label, printable
+from k8scourse.grading.scores.check_view import as_check_shows
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
 from k8scourse.host.encoding import decode_text
 from k8scourse.tasks.model import Task
 
 SYSTEM = "gradescope"
+_LATER = "after_published"
 _NOT_FINAL = "THIS SCORE IS NOT FINAL. Each answer that is marked PENDING counts as 0 until your instructor grades it."
 
 
@@ -79,16 +81,27 @@ def results(
     exercises: Mapping[str, Task],
     notices: Sequence[str] = (),
     comments: Mapping[str, str] | None = None,
+    withheld: Collection[str] = (),
 ) -> dict[str, Any]:
     """Return Gradescope results with one test per goal, below the *notices*. All output is plain text, never HTML.
 
     Gradescope requires a score, so a pending answer has 0, and the output says that this is not its grade.
+    The *comments*, and the results of the *withheld* exercises, appear when the instructor publishes the grades.
+    Until then, Gradescope hides the total too.
     """
-    tests = [test for number, grade in enumerate(record.grades, 1) for test in _tests(grade, number, exercises)]
-    tests += [_comment(exercises[name], text) for name, text in (comments or {}).items()]
+    tests = []
+    for number, grade in enumerate(record.grades, 1):
+        title = exercises[grade.exercise].title if grade.exercise in exercises else grade.exercise
+        if grade.exercise in withheld:
+            tests += [test | {"visibility": _LATER} for test in _goal_tests(grade, number, title)]
+        else:
+            tests += [test | {"visibility": "visible"} for test in _goal_tests(as_check_shows(grade), number, title)]
+    for name, text in (comments or {}).items():
+        title = f"{exercises[name].title}: from your instructor"
+        tests.append({"name": title, "output": printable(text), "visibility": _LATER})
     lines = [*notices, *(f"{rejected.file} {rejected.reason}".strip() for rejected in record.rejected_files)]
     # Whether an answer is pending can depend on a hidden goal.
-    if any(grade.earned is None and not _is_hidden(grade, exercises) for grade in record.grades):
+    if any(grade.earned is None and grade.exercise not in withheld for grade in record.grades):
         lines.insert(0, _NOT_FINAL)
     return {
         "score": sum(grade.earned or 0 for grade in record.grades),
@@ -101,25 +114,6 @@ def results(
         "tests": tests,
         "extra_data": {"pending": len(record.pending)},
     }
-
-
-def _comment(exercise: Task, text: str) -> dict[str, Any]:
-    """Return the instructor's comment as a test without points. It may have the solution, so it is not shown yet."""
-    visibility = "after_published" if exercise.has_hidden_goals else "after_due_date"
-    return {"name": f"{exercise.title}: from your instructor", "output": printable(text), "visibility": visibility}
-
-
-def _is_hidden(grade: Grade, exercises: Mapping[str, Task]) -> bool:
-    """Learners can resubmit, so immediate results would reveal hidden goals. Gradescope then hides the total too."""
-    return grade.exercise in exercises and exercises[grade.exercise].has_hidden_goals
-
-
-def _tests(grade: Grade, number: int, exercises: Mapping[str, Task]) -> Iterator[dict[str, Any]]:
-    exercise = exercises.get(grade.exercise)
-    title = exercise.title if exercise else grade.exercise
-    visibility = "after_published" if _is_hidden(grade, exercises) else "visible"
-    for test in _goal_tests(grade, number, title):
-        yield {**test, "visibility": visibility}
 
 
 def _goal_tests(grade: Grade, number: int, title: str) -> Iterator[dict[str, Any]]:

@@ -14,12 +14,13 @@ from k8scourse.grading.gradebook import history
 from k8scourse.grading.lms import canvas, moodle, nbgrader
 from k8scourse.grading.lms.grade_entry import GradeEntry
 from k8scourse.grading.lms.moodle_edits import MoodleEdits
+from k8scourse.grading.reports.embargo import LearnerView
 from k8scourse.grading.reports.exports import REPORTS
 from k8scourse.grading.reports.output_folder import EXPORT_RECORD, FEEDBACK, LAST_EXPORT, SHEETS
 from k8scourse.grading.reports.outputs import Outputs
+from k8scourse.grading.reports.report import report
 from k8scourse.grading.reports.sanity_checks import Attention
 from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades
-from k8scourse.grading.scores.grades import LearnerGrades
 from k8scourse.grading.timestamps import format_timestamp
 from k8scourse.host.atomic import atomic_write
 
@@ -27,6 +28,11 @@ _GROUP_NOTE = "the group's points; your own grade in Moodle may differ, for exam
 _UNEQUAL_GROUP = (
     "not exported, because Canvas would give the whole group one grade (select Assign Grades to Each Student "
     "Individually and download the submissions again, or settle the grades that differ)"
+)
+_BEFORE_ANSWERS = "not exported until the answers come out, because the grade tells more than the learner's Check"
+_WITH_TIME = (
+    "not exported, because the grade tells more than Check, and the learner or their group can still hand in on time "
+    "(grade again after that deadline)"
 )
 _LOCKED = "locked or overridden in Moodle, so it gets neither this grade nor the report (unlock it, and download again)"
 _TYPED = (
@@ -67,7 +73,6 @@ class Delivery:
     def attention(self) -> Attention:
         """Return what is not delivered, and what the instructor should know before they import the rest."""
         attention = self._sheet_attention(self._sheet) if self._sheet else {}
-        attention |= self._outputs.embargo.withheld(self._outputs.marks())
         if self._exchange is not None:
             submitters = [entry for entry in self._entries.values() if entry.submission]
             attention[_NO_NOTEBOOK] = [entry.learner.id for entry in submitters if not feedback_notebooks(entry)]
@@ -86,6 +91,11 @@ class Delivery:
         if sheet.refusal:
             return {"no grade is exported": [sheet.refusal], **attention}
         return attention | {
+            _WITH_TIME if self._outputs.embargo.are_answers_out else _BEFORE_ANSWERS: [
+                item.learner
+                for item in self._outputs.marks()
+                if item.earned is not None and item.learner in self._withheld
+            ],
             _UNEQUAL_GROUP: self._unequal_canvas_groups,
             _LOCKED: self._locked,
             _TYPED: sorted(
@@ -110,11 +120,19 @@ class Delivery:
     # Grades
 
     @cached_property
+    def _shown_grades(self) -> list[FinalGrades]:
+        return [self._outputs.view(record, marks).marks for record, marks in self._outputs.scores_and_grades()]
+
+    @cached_property
+    def _withheld(self) -> set[str]:
+        return {final.learner for final in self._shown_grades if final.earned is None}
+
+    @cached_property
     def _grades(self) -> dict[str, GradeEntry]:
         """The grade of each learner. An LMS has one number, so a released part would be scaled up to the whole."""
         has_maximum = self._sheet is not None and self._sheet.system == moodle.SYSTEM
         grades = {}
-        for final in map(self._outputs.embargo.without_early_comments, self._outputs.marks()):
+        for final in self._shown_grades:
             earned = final.earned if final.points else None
             if earned is not None and has_maximum:
                 earned = min(earned, final.points)
@@ -225,33 +243,37 @@ class Delivery:
 
     def _moodle_pages(self) -> Iterator[tuple[Account, str]]:
         folders = {name: folder for folder, names in self._recipients.items() for name in names}
-        groups: defaultdict[Account, list[tuple[LearnerGrades, FinalGrades]]] = defaultdict(list)
-        for record, marks in self._outputs.released():
-            if (folder := folders.get(record.learner)) is None:
+        groups: defaultdict[Account, list[LearnerView]] = defaultdict(list)
+        for view in self._outputs.released():
+            if (folder := folders.get(view.record.learner)) is None:
                 continue
-            if self._group_of(record.learner) is None:
-                yield folder, self._outputs.learner_report(record, marks)
+            if self._group_of(view.record.learner) is None:
+                yield folder, self._report(view)
                 continue
-            groups[folder].append((record, marks))
+            groups[folder].append(view)
             if len(groups[folder]) == len(self._recipients[folder]):
                 yield folder, self._group_report(folder, groups.pop(folder))
 
-    def _group_report(self, group: Account, members: Sequence[tuple[LearnerGrades, FinalGrades]]) -> str:
+    def _report(self, view: LearnerView) -> str:
+        return report(view, self._outputs.people[view.record.learner], self._outputs.titles)
+
+    def _group_report(self, group: Account, members: Sequence[LearnerView]) -> str:
         """Return the one report that all members get. It has their grade and comments only if these are the same."""
-        shared = [member for member in members if self._has_only_group_work(member[0].learner)]
-        record, marks = max(shared, key=lambda member: member[0].earned)
-        has_other_grade = any(other.learner in self._kept_by_moodle for other, _ in members)
-        if has_other_grade or any(other.marks != marks.marks for _, other in members):
-            scores = (FinalGrade(one.exercise, one.earned, one.points, (_GROUP_NOTE,)) for one in record.grades)
-            marks = replace(marks, marks=tuple(scores))
+        shared = [member for member in members if self._has_only_group_work(member.record.learner)]
+        view = max(shared, key=lambda member: member.record.earned)
+        has_other_grade = any(member.record.learner in self._kept_by_moodle for member in members)
+        if has_other_grade or any(member.marks.marks != view.marks.marks for member in members):
+            scores = [FinalGrade(one.exercise, one.earned, one.points, (_GROUP_NOTE,)) for one in view.record.grades]
+            scores += [mark for mark in view.marks.marks if mark.exercise in view.withheld]
+            view = view._replace(marks=replace(view.marks, marks=tuple(scores)))
         title = self._sheet.group_name(group) if self._sheet else group.name
-        return self._outputs.learner_report(record, marks, Learner(title))
+        return report(view, Learner(title), self._outputs.titles)
 
     def release_feedback(self, exchange: Path) -> int:
         """Release feedback to the nbgrader exchange, and return the number of learners. Raises OSError."""
         notebooks = {name: feedback_notebooks(entry) for name, entry in self._entries.items()}
-        released = ((record, marks) for record, marks in self._outputs.released() if notebooks[record.learner])
-        pages = ((record.learner, self._outputs.learner_report(record, marks)) for record, marks in released)
+        released = (view for view in self._outputs.released() if notebooks[view.record.learner])
+        pages = ((view.record.learner, self._report(view)) for view in released)
         nbgrader.release(exchange, ((path, page) for name, page in pages for path in notebooks[name]))
         return sum(map(bool, notebooks.values()))
 

@@ -1,146 +1,135 @@
-"""Keeps answer keys and comments from learners who can still hand in."""
+"""The one moment at which an assignment's answers come out, and what a learner may receive before it.
 
-from collections.abc import Iterable, Sequence
+    before: only what the learner's own Check shows  |  the moment  |  after: everything
+
+The moment comes when nobody can earn more points, or earlier if the instructor says so. The gradebook records it, and
+`gradebook/answer_keys.py` keeps a later answer from raising a grade.
+"""
+
+from collections.abc import Mapping, Sequence
 from dataclasses import replace
 from datetime import datetime
+from typing import NamedTuple
 
 from k8scourse.grading.classroom.accounts import Account
-from k8scourse.grading.classroom.policy import GradingPolicy, end_of_period
+from k8scourse.grading.classroom.policy import GradingPolicy
+from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.classroom.written import GradedItem
 from k8scourse.grading.execution.grader import GradingEntry
-from k8scourse.grading.gradebook.answer_keys import has_answer_key
-from k8scourse.grading.html import document, element
-from k8scourse.grading.reports.report import style
-from k8scourse.grading.reports.sanity_checks import Attention
-from k8scourse.grading.scores.final_grades import FinalGrades
-from k8scourse.grading.scores.grades import Grade, LearnerGrades
-from k8scourse.tasks.exams.model import Exam
+from k8scourse.grading.reports.final_losses import Decisions
+from k8scourse.grading.scores.check_view import as_check_shows, is_shown_by_check
+from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades, GradeOverride
+from k8scourse.grading.scores.grades import Grade, LearnerGrades, Standing
+from k8scourse.kube.machinery.text import pluralize
 
-_WITHHELD = "comments and answer keys are withheld from these learners"
+LastChances = Mapping[str, datetime | None]
+"""Until when each learner can earn points. None means that their time has no end."""
+
+_MAX_NAMED = 5
 
 
-class Embargo:
-    """Knows who can still hand in, alone or through their group. Their state does not tell: full points are final.
+def last_chances(learners: Sequence[tuple[Learner, Standing]], rules: GradingPolicy, now: datetime) -> LastChances:
+    """Return who can still earn points. Their scores are ignored, because those may depend on hidden goals."""
+    chances = {}
+    for learner, standing in learners:
+        closes = rules.deadline(learner, standing.extension).closes
+        if not (standing.is_excused or rules.excuses(learner)) and (closes is None or now <= closes):
+            chances[learner.id] = closes
+    return chances
 
-    Args:
-        entries: The class.
-        items: The assignment's tasks and questions.
-        rules: Its policy.
-        now: The time of grading.
+
+def describe_chances(chances: LastChances, rules: GradingPolicy) -> str:
+    """Return a sentence that says who can still hand in, and until when."""
+    if not chances:
+        return "Nobody can earn points any more."
+    who = ", ".join(chances) if len(chances) <= _MAX_NAMED else pluralize(len(chances), "learner")
+    ends = [end for end in chances.values() if end is not None]
+    if len(ends) == len(chances):
+        return f"Work from {who} can earn points until {max(ends).astimezone(rules.zone):%Y-%m-%d %H:%M %Z}."
+    lacking = "`refused_after` in its `late` rule" if rules.general.due else "`due`"
+    return f"Work from {who} can earn points at any time, because the assignment has no {lacking}."
+
+
+class Embargo(NamedTuple):
+    """Who gets the answers.
+
+    Attributes:
+        are_answers_out: Whether the moment has come.
+        chances: Who can still earn points.
+        informed: The learners who get everything. One whose own deadline has not passed is never among them.
     """
 
-    def __init__(
-        self, entries: Sequence[GradingEntry], items: Sequence[GradedItem], rules: GradingPolicy, now: datetime
-    ) -> None:
+    are_answers_out: bool
+    chances: LastChances
+    informed: frozenset[str]
+
+    @classmethod
+    def of(cls, entries: Sequence[GradingEntry], rules: GradingPolicy, now: datetime, *, is_given_out: bool) -> Embargo:
+        """Return the embargo at a time. The answers may have been *given out*, in this run or in an earlier one."""
         listed = [entry for entry in entries if entry.on_roster]
-        self._endless = {entry.learner.id for entry in listed if rules.has_endless_extension(entry.learner)}
-        with_time = self._endless | {entry.learner.id for entry in listed if _has_time(entry, rules, now)}
-        self._with_time = with_time
-        groups = {_group_of(entry) for entry in listed if entry.learner.id in with_time} - {None}
-        # The members of a team share their variant, except in an exam.
-        shares_variants = not all(isinstance(item, Exam) for item in items)
-        self._waiting = set(with_time)
-        for entry in listed:
-            if _group_of(entry) in groups or (shares_variants and not with_time.isdisjoint(entry.learner.team)):
-                self._waiting.add(entry.learner.id)
-        self._items = [item.id for item in items]
-        self._with_deadline = {entry.learner.id for entry in listed if _end_of_grace(entry, rules)}
-        self._is_closed = all(_is_refused(entry, rules, now) for entry in listed)
-        self._with_key = {item.id: item for item in items if has_answer_key(item)}
-
-    def withholds_report(self, learner: str) -> bool:
-        """Return whether a report would tell a learner more than Check does, while they can still use it."""
-        return bool(self._with_key) and learner in self._waiting
-
-    def open_exercises(self, learner: str) -> list[str]:
-        """Return the exercises about which a learner's report may tell more than Check does.
-
-        Without a deadline, learners hand in again after reading their report, so it tells no more than it has to.
-        """
-        if learner in self._waiting:
-            return []
-        return self._items if learner in self._with_deadline else list(self._with_key)
-
-    def revealed_keys(self, record: LearnerGrades) -> dict[str, list[Grade]]:
-        """Return a learner's attempts at the exercises whose answer keys their report has."""
-        if self.withholds_report(record.learner):
-            return {}
-        attempts = {}
-        for grade in record.grades:
-            item = self._with_key.get(grade.exercise)
-            has_results = any(attempt.result for attempt in record.attempts(grade))
-            if item and (has_results or (isinstance(item, Exam) and grade.status != "missing")):
-                attempts[grade.exercise] = [replace(attempt, result=None) for attempt in record.attempts(grade)]
-        return attempts
-
-    def without_early_fixes(self, record: LearnerGrades) -> LearnerGrades:
-        """Remove the tested fixes while anyone could earn points with them, because reports get passed on.
-
-        `answer_keys` guards against late work on an exercise with a key, so only the deadlines hold its fixes back.
-        """
-        harmless = () if self._waiting else self._items if self._is_closed else self._with_key
-
-        def shown(grades: Iterable[Grade]) -> tuple[Grade, ...]:
-            return tuple(grade if grade.exercise in harmless else _without_fixes(grade) for grade in grades)
-
-        return replace(record, grades=shown(record.grades), earlier=shown(record.earlier))
-
-    def without_early_comments(self, grades: FinalGrades) -> FinalGrades:
-        """Remove the comments of a learner who can still hand in, because a comment may have the solution."""
-        if grades.learner not in self._waiting:
-            return grades
-        return replace(grades, marks=tuple(replace(mark, comment="") for mark in grades.marks))
-
-    def withheld(self, grades: Iterable[FinalGrades]) -> Attention:
-        """Return the learners from whom a report or a comment is kept, by the reason."""
-        attention: Attention = {}
-        for final in grades if self._waiting else ():
-            if final.learner in self._waiting and (self._with_key or final.comment):
-                attention.setdefault(self._reason(final.learner), []).append(final.learner)
-        return attention
-
-    def _reason(self, learner: str) -> str:
-        if learner in self._endless:
-            remedy = "add `due` to the assignment, or write the extension's date"
-            return f"{_WITHHELD}, because their extension has no end ({remedy})"
-        if learner in self._with_time:
-            return f"{_WITHHELD}, because they can still hand in (grade again after their deadline)"
-        return f"{_WITHHELD}, because a member of their group can still hand in (grade again after that deadline)"
-
-
-def placeholder(name: str) -> str:
-    """Return the page that stands in for a report. It also replaces one that went out before an extension."""
-    text = "Your report will follow when the deadline, and any extension for you or your group, has passed."
-    return document(name, style(), element("h1", name), element("p", text))
+        chances = last_chances([(entry.learner, entry.standing) for entry in listed], rules, now)
+        # A run that knows no learners, as with the wrong download and no roster, says nothing about the class.
+        if not is_given_out and (chances or not listed):
+            return cls(False, chances, frozenset())
+        waiting = {entry.learner.id for entry in listed if entry.learner.id in chances and _has_time(entry, rules, now)}
+        # An LMS delivers a group's report and grade to all of its members.
+        groups = {_group_of(entry) for entry in listed if entry.learner.id in waiting} - {None}
+        informed = {entry.learner.id for entry in listed if _group_of(entry) not in groups}
+        return cls(True, chances, frozenset(informed - waiting))
 
 
 def _has_time(entry: GradingEntry, rules: GradingPolicy, now: datetime) -> bool:
-    end = _end_of_grace(entry, rules)
-    return end is not None and now <= end
-
-
-def _is_refused(entry: GradingEntry, rules: GradingPolicy, now: datetime) -> bool:
-    """Return whether work that a learner handed in now would earn nothing."""
-    deadline = rules.deadline(entry.learner, entry.standing.extension)
-    if deadline.due is None or deadline.late is None or deadline.late.refused_after is None:
-        return False
-    return now > end_of_period(deadline.due.astimezone(deadline.zone), deadline.late.refused_after)
-
-
-def _without_fixes(grade: Grade) -> Grade:
-    if grade.result is None:
-        return grade
-    goals = []
-    for goal in grade.result["goals"]:
-        diagnosis = goal.get("diagnosis") or {}
-        withheld = {"diagnosis": {**diagnosis, "remedy": [], "is_correction": False}}
-        goals.append(goal | withheld if diagnosis.get("is_correction") else goal)
-    return replace(grade, result={**grade.result, "goals": goals})
-
-
-def _end_of_grace(entry: GradingEntry, rules: GradingPolicy) -> datetime | None:
-    return rules.deadline(entry.learner, entry.standing.extension).end_of_grace
+    end = rules.deadline(entry.learner, entry.standing.extension).end_of_grace
+    return rules.has_endless_extension(entry.learner) or (end is not None and now <= end)
 
 
 def _group_of(entry: GradingEntry) -> Account | None:
     return entry.submission.group if entry.submission else None
+
+
+class LearnerView(NamedTuple):
+    """All that a report or an LMS file may tell one learner.
+
+    In a view that `is_limited`, a result that Check has not shown is missing from `record`, and has no number.
+    """
+
+    record: LearnerGrades
+    marks: FinalGrades
+    decisions: Decisions
+    is_limited: bool = False
+
+    @property
+    def withheld(self) -> list[str]:
+        """The IDs of the tasks and questions whose results are left out."""
+        shown = {grade.exercise for grade in self.record.grades}
+        return [mark.exercise for mark in self.marks.marks if mark.exercise not in shown]
+
+    def limited(self, items: Mapping[str, GradedItem], remembered: Sequence[Grade]) -> LearnerView:
+        """Return what the learner's Check has shown. The gradebook may have *remembered* further attempts."""
+        record = self.record
+        decisions = {}
+        for grade in record.grades:
+            name = grade.exercise
+            decision = self.decisions.get(name, GradeOverride())
+            attempts = [*(one for one in remembered if one.exercise == name), *record.attempts(grade)]
+            if is_shown_by_check(items[name], attempts, decision):
+                decisions[name] = GradeOverride(withdrawn=decision.withdrawn)
+        record = replace(
+            record,
+            grades=tuple(as_check_shows(grade) for grade in record.grades if grade.exercise in decisions),
+            earlier=tuple(as_check_shows(grade) for grade in record.earlier if grade.exercise in decisions),
+            answers={name: answer for name, answer in record.answers.items() if name in decisions},
+        )
+        final = self.marks if len(decisions) == len(self.marks.marks) else self.marks.without_dropping()
+        marks = [
+            replace(mark, comment="", attention="") if mark.exercise in decisions else _without_result(mark)
+            for mark in final.marks
+        ]
+        return LearnerView(record, replace(final, marks=tuple(marks)), decisions, is_limited=True)
+
+
+def _without_result(mark: FinalGrade) -> FinalGrade:
+    absence = "excused" if mark.absence == "excused" else "not due"
+    return FinalGrade(
+        mark.exercise, None, mark.points, released=mark.released, extra_credit=mark.extra_credit, absence=absence
+    )

@@ -6,18 +6,16 @@ from dataclasses import dataclass, field, replace
 from functools import cached_property
 from pathlib import Path
 
-from k8scourse.grading.classroom.policy import GradingPolicy
-from k8scourse.grading.classroom.roster import Learner, People
-from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
+from k8scourse.grading.classroom.roster import People
+from k8scourse.grading.classroom.written import GradedItem
 from k8scourse.grading.execution.grade_log import GradeLog
 from k8scourse.grading.execution.grader import GradingEntry
-from k8scourse.grading.gradebook import history
 from k8scourse.grading.gradebook.book import Gradebook
 from k8scourse.grading.gradebook.comments_file import COMMENTS_FILE, GroupComments, read_comments, with_group_comments
 from k8scourse.grading.gradebook.overrides_file import Overrides
 from k8scourse.grading.reports.class_scores import ExerciseStatistics, class_statistics
 from k8scourse.grading.reports.console import with_progress
-from k8scourse.grading.reports.embargo import Embargo, placeholder
+from k8scourse.grading.reports.embargo import Embargo, LearnerView
 from k8scourse.grading.reports.exports import (
     ANSWERS_FILE,
     FINAL_GRADES_FILE,
@@ -27,14 +25,15 @@ from k8scourse.grading.reports.exports import (
     write_final_grades,
     write_jsonl,
 )
-from k8scourse.grading.reports.final_losses import Decisions, decisions_about
+from k8scourse.grading.reports.final_losses import decisions_about
 from k8scourse.grading.reports.output_folder import CHANGED_GRADES, RUN_ATTENTION, SUMMARIES
 from k8scourse.grading.reports.report import report
 from k8scourse.grading.reports.sanity_checks import SIMILAR, Attention, unmatched_warnings
 from k8scourse.grading.reports.similarity import Evaluator, find_similarities
 from k8scourse.grading.sanitize import digest, file_name
+from k8scourse.grading.scores.check_view import has_hidden_results
 from k8scourse.grading.scores.final_grades import FinalGrades
-from k8scourse.grading.scores.grades import LearnerGrades
+from k8scourse.grading.scores.grades import Grade, LearnerGrades
 from k8scourse.host.atomic import atomic_write
 from k8scourse.host.build import build_id
 from k8scourse.tasks.model import Task
@@ -49,7 +48,7 @@ class Outputs:
     entries: Sequence[GradingEntry]
     grade_log: GradeLog
     gradebook: Gradebook
-    rules: GradingPolicy
+    embargo: Embargo
     titles: Mapping[str, GradedItem] = field(init=False)
     people: People = field(init=False)
 
@@ -108,56 +107,56 @@ class Outputs:
         """Write tables and reports, and return the digest of the raw scores. Raises OSError or GradebookError."""
         write_answers(self.folder / ANSWERS_FILE, self.raw_scores(), self.people)
         write_final_grades(self.folder / FINAL_GRADES_FILE, self.marks(), self.people, list(self.titles))
-        keys = {record.learner: self.embargo.revealed_keys(record) for record in self.raw_scores()}
-        self.gradebook.record_answer_keys({learner: attempts for learner, attempts in keys.items() if attempts})
         self._write_reports(self.folder / REPORTS)
         return write_jsonl(self.folder / JSONL_FILE, self.raw_scores())
 
     def _write_reports(self, folder: Path) -> None:
         folder.mkdir(exist_ok=True)
-        texts = [item.version for item in self.exercises if isinstance(item, WrittenQuestion)]
-        texts += [f"{item.grading_digest} {item.assigned}" for item in self.exercises if isinstance(item, Task)]
-        tasks = digest(texts)
+        wording = {item.id: digest(_wording(item)) for item in self.exercises}
         for record, marks in with_progress(self.scores_and_grades(), len(self.people), "Writing the reports"):
-            name, person = file_name(record.learner), self.people[record.learner]
-            page = folder / f"{name}.html"
+            view, person = self.view(record, marks), self.people[record.learner]
+            page = folder / f"{file_name(person.id)}.html"
             # Each page ends with a digest of its inputs, so that unchanged pages need not be rendered again.
-            shown = self.embargo.withholds_report(record.learner), repr(self.embargo.without_early_comments(marks))
-            inputs = [build_id(), tasks, self.embargo.without_early_fixes(record).to_dict(), person.name]
-            inputs += [record.answers, shown]
-            inputs.append(repr(self._decisions_about(record.learner)))
+            # The learner receives that digest too, so it covers only what they may know.
+            inputs = [build_id(), person.name, view.record.to_dict(), view.record.answers, repr(view[1:])]
+            inputs += [wording[grade.exercise] for grade in view.record.grades]
+            inputs += [self.titles[name].title for name in view.withheld]
             fingerprint = f"<!-- {digest(inputs)} -->\n"
             if not _ends_with(page, fingerprint):
                 with atomic_write(page, durable=False) as file:
-                    file.write(self.learner_report(record, marks) + fingerprint)
+                    file.write(report(view, person, self.titles) + fingerprint)
+
+    def view(self, record: LearnerGrades, marks: FinalGrades) -> LearnerView:
+        """Return what a learner may know now. Everything that they receive is made from this."""
+        view = LearnerView(record, marks, decisions_about(record.learner, self.titles, self._overrides))
+        if record.learner in self.embargo.informed:
+            return view
+        return view.limited(self.titles, self._remembered.get(record.learner, ()))
 
     @cached_property
-    def embargo(self) -> Embargo:
-        """What may not go out yet."""
-        return Embargo(self.entries, self.exercises, self.rules, history.clock())
-
-    def learner_report(self, record: LearnerGrades, marks: FinalGrades, reader: Learner | None = None) -> str:
-        """Render what a learner, or the *reader* who stands for their group, may see now."""
-        person = reader or self.people[record.learner]
-        if self.embargo.withholds_report(record.learner):
-            return placeholder(person.name or person.id)
-        shown = self.embargo.without_early_comments(marks)
-        record = self.embargo.without_early_fixes(record)
-        return report(record, person, self.titles, shown, self._decisions_about(record.learner))
-
-    def _decisions_about(self, learner: str) -> Decisions:
-        return decisions_about(learner, self.titles, self._overrides)
+    def _remembered(self) -> Mapping[str, Sequence[Grade]]:
+        return self.gradebook.doubtful_attempts()
 
     @cached_property
     def _overrides(self) -> Overrides:
         return self.gradebook.overrides()
 
-    def released(self) -> Iterator[tuple[LearnerGrades, FinalGrades]]:
-        """Yield the raw scores and final grades of each learner, limited to released exercises."""
+    def released(self) -> Iterator[LearnerView]:
+        """Yield the view of each learner, without the exercises that wait for a manual release."""
         for record, marks in self.scores_and_grades():
             known = marks.as_released()
             seen = {mark.exercise for mark in known.marks}
-            yield replace(record, grades=tuple(grade for grade in record.grades if grade.exercise in seen)), known
+            grades = tuple(grade for grade in record.grades if grade.exercise in seen)
+            yield self.view(replace(record, grades=grades), known)
+
+
+def _wording(item: GradedItem) -> list[object]:
+    """Return what a report takes from a task or a question, apart from the results."""
+    if not isinstance(item, Task):
+        return [item.version, item.title, item.question]
+    # Only a learner who has the answers gets the result of a task with hidden goals.
+    hidden = item.grading_digest if has_hidden_results(item) else ""
+    return [item.version, item.title, item.raw.get("task"), repr(item.assigned), hidden]
 
 
 def output_names(entries: Sequence[GradingEntry]) -> list[str]:

@@ -9,6 +9,7 @@ from k8scourse.analysis.reasons.words import as_sentence
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.classroom.written import GradedItem
 from k8scourse.grading.html import Html, document, element, prose, table
+from k8scourse.grading.reports.embargo import LearnerView
 from k8scourse.grading.reports.final_losses import Decisions, Loss, final_losses
 from k8scourse.grading.reports.goal_row import VERDICT_LABELS, VERDICT_SYMBOLS, goal_row, problem_block
 from k8scourse.grading.reports.task_and_answer import answer_key, answer_text, task_text
@@ -22,25 +23,24 @@ from k8scourse.views.drawing.style_sheets import minify
 _Goals = Sequence[Mapping[str, Any]]
 
 
-def report(
-    record: LearnerGrades,
-    person: Learner,
-    exercises: Mapping[str, GradedItem],
-    marks: FinalGrades,
-    decisions: Decisions,
-) -> str:
+def report(view: LearnerView, person: Learner, exercises: Mapping[str, GradedItem]) -> str:
     """Render a learner's raw scores and final grades, using the titles of the *exercises*."""
+    record, marks, decisions, _ = view
     named = person.name or person.id
     total = marks.state.capitalize() if marks.earned is None else f"{marks.earned:g} of {marks.points} points"
+    is_partial = bool(view.withheld) and marks.state != "excused"
+    if is_partial:
+        total = "No total yet"
     note = ""
     is_adjusted = marks.state in ("pending", "final") and (marks.earned, marks.points) != (record.earned, record.points)
-    if is_adjusted and not record.pending:
+    if is_adjusted and not (record.pending or is_partial):
         note = f"; the latest answers, shown below, score {record.earned} of {record.points} points"
     answered = [grade for grade in record.grades if grade.status != "missing"]
     by_hand = _graded_by_hand(answered, marks, decisions)
     results = [
+        _limits(view, exercises) if view.is_limited else None,
         lost_points(record, exercises, marks, decisions),
-        _overview(record.grades, marks, exercises, by_hand),
+        _overview(record.grades, marks, exercises, by_hand) if record.grades else None,
         _rejected_files_section(record.rejected_files),
         [_section(grade, exercises, record.answers, by_hand) for grade in answered],
     ]
@@ -52,6 +52,14 @@ def report(
         element("p", element("strong", total), note),
         results if answered or marks.state != "excused" else None,
     )
+
+
+def _limits(view: LearnerView, exercises: Mapping[str, GradedItem]) -> list[Html]:
+    text = "This report has only what Check shows you. Your instructor gives out the answers and any comments later"
+    if not view.withheld:
+        return [element("p", f"{text}.")]
+    titles = [element("li", _title_of(name, exercises)) for name in view.withheld]
+    return [element("p", f"{text}, together with your results for:"), element("ul", titles)]
 
 
 def _graded_by_hand(grades: Sequence[Grade], marks: FinalGrades, decisions: Decisions) -> set[str]:

@@ -32,6 +32,7 @@ from k8scourse.grading.gradebook.history import Author
 from k8scourse.grading.gradebook.overrides_file import Overrides
 from k8scourse.grading.gradebook.repairs_file import REPAIRS_FILE
 from k8scourse.grading.reports.class_scores import ExerciseStatistics, class_statistics
+from k8scourse.grading.reports.embargo import describe_chances, last_chances
 from k8scourse.grading.reports.exports import FINAL_GRADES_FILE
 from k8scourse.grading.reports.final_losses import Decisions, decisions_about
 from k8scourse.grading.reports.losses import loss_warnings
@@ -125,7 +126,7 @@ class AssignmentReview:
         settings: Its settings at the start.
         load: Reads the settings again, which the instructor may edit during the review.
         grade: Grades the changed submissions, writes the grade files, and returns the messages. It takes further
-            values for `--received`.
+            values for `--received`, and whether to give out the answers.
 
     Attributes:
         people: The learners that have been graded, by ID.
@@ -135,6 +136,7 @@ class AssignmentReview:
         last_saved: The answer whose points were entered last.
         signature: Changes whenever the results or the entered points do.
         messages: What the latest run from this page printed.
+        are_answers_out: Whether the class may see the answers.
     """
 
     def __init__(
@@ -142,7 +144,7 @@ class AssignmentReview:
         name: str,
         settings: ReviewSettings,
         load: Callable[[], ReviewSettings],
-        grade: Callable[[Sequence[str]], str],
+        grade: Callable[[Sequence[str], bool], str],
     ) -> None:
         self.name = name
         self._load = load
@@ -155,6 +157,7 @@ class AssignmentReview:
         self.has_entries = False
         self.last_saved: Place | None = None
         self.messages = ""
+        self.are_answers_out = False
         self._grade_log: GradeLog | None = None
         self._overrides: Overrides = {}
         self._remembered: dict[str, list[Grade]] = {}
@@ -190,11 +193,12 @@ class AssignmentReview:
                 graded = {record.learner for record in grade_log.read([one.id for one in roster]) if record.grades}
                 self.people = {learner.id: learner for learner in roster if learner.id in graded}
                 self._remembered = gradebook.doubtful_attempts()
+                self.are_answers_out = gradebook.are_answers_out(self.name, settings.items)
                 for record in grade_log.read(list(self.people)):
                     self.logs.add(record)
                     self._add_cases(record)
                     deadline = settings.rules.deadline(self.people[record.learner], record.standing.extension)
-                    self._deadlines.update(filter(None, (deadline.open_until, deadline.end_of_grace)))
+                    self._deadlines.update(filter(None, (deadline.open_until, deadline.end_of_grace, deadline.closes)))
                 self._audit = GradeAudit(settings.assignment, load_hand_ins(settings.out / HAND_INS))
                 self._compute(gradebook, list(self.people))
                 self._run_attention = _read_attention(settings.out / RUN_ATTENTION)
@@ -277,6 +281,11 @@ class AssignmentReview:
     def learners_with(self, task: str, case: str) -> list[str]:
         """Return the learners whom a decision on a doubtful repair concerns."""
         return sorted(self._learners_by_case.get((task, case), ()))
+
+    def describe_chances(self) -> str:
+        """Return a sentence that says who can still hand in, and until when."""
+        learners = [(person, self.record(name).standing) for name, person in self.people.items()]
+        return describe_chances(last_chances(learners, self.settings.rules, history.clock()), self.settings.rules)
 
     def unreleased(self) -> list[GradedItem]:
         """Return the tasks whose grades the LMS files leave out."""
@@ -461,10 +470,10 @@ class AssignmentReview:
         self.refresh()
         self.last_saved = place
 
-    def write_grade_files(self, received: Sequence[str] = ()) -> None:
+    def write_grade_files(self, received: Sequence[str] = (), *, give_out_answers: bool = False) -> None:
         """Grade new submissions, and write the tables, the reports and the LMS files. Raises K8sCourseError."""
         self.close()
-        self.messages = self._grade(received)
+        self.messages = self._grade(received, give_out_answers)
         self.has_entries = False
 
 

@@ -23,6 +23,7 @@ from k8scourse.views.drawing.markup import Child, fragment
 
 TITLE = "What the class found hard"
 
+_PRIVATE = "The answers are not out yet. This page gives some of them away, so it is for you alone."
 _NO_GROUP = "No two learners' work has failed in the same way."
 _PLACES: dict[GoalPlace, str] = {
     "met": "Met",
@@ -53,7 +54,7 @@ def progress_notice(activity: str, done: int, total: int) -> Html:
 
 
 def class_page(site: Site, review: AssignmentReview, results: ClassResults) -> Html:
-    """Render the content. Only one folded section has names, so that the page can be shown in class."""
+    """Render the content. Only one folded section has names, so that a class can see the page with the answers."""
     graded = results.graded
     bar = element(
         "div",
@@ -71,7 +72,8 @@ def class_page(site: Site, review: AssignmentReview, results: ClassResults) -> H
     )
     side = element("aside", sections, aria_label="The rest of the preparation", tabindex="0")
     panes = element("div", _mistakes(site, review, results), side, class_="panes")
-    return element("div", bar, _outdated(site, review), panes, class_="class-page")
+    private = None if review.are_answers_out else element("p", _PRIVATE, class_="warning")
+    return element("div", bar, private, _outdated(site, review), panes, class_="class-page")
 
 
 def _outdated(site: Site, review: AssignmentReview) -> Html | None:
@@ -192,7 +194,7 @@ def _unbroken_words(text: str) -> list[Child]:
 
 def _comment_form(action: str, learners: Sequence[str], comment: GroupComment) -> Html:
     whom = f"these {len(learners)}" if len(learners) > 1 else "this learner"
-    note = "It appears in their reports and in the LMS feedback, and changes no points."
+    note = "It reaches their reports and the LMS once the answers are out, and changes no points."
     label = f"Comment for {whom}"
     if comment.text:
         label = f"✓ Your comment for {pluralize(len(comment.learners), 'learner')}"

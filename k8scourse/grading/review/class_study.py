@@ -13,7 +13,6 @@ from k8scourse.course.lessons.lesson_answers import ReadFile, explanations, firs
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.execution.cache import SqliteResultCache
 from k8scourse.grading.execution.workers import WorkerPool
-from k8scourse.grading.gradebook import history
 from k8scourse.grading.gradebook.comments_file import GroupComments
 from k8scourse.grading.lecture.names import NameFilter, name_words
 from k8scourse.grading.review.assignment import AssignmentReview, ReviewSettings, UnknownAnswerError
@@ -41,7 +40,6 @@ class GradedClass(NamedTuple):
         works: Each answer to a task, without its log.
         expected: The number of learners who are not excused.
         handed_in: The number of those who have handed in anything.
-        may_continue: For each task, the number of learners who lack points, and whose deadline has not passed.
         losses: The grades that lack points, by learner, including those of work that is due and was never begun.
         examples: The source of the example that the teacher has chosen, by task and key of the mistake.
         goals: How those who have handed in anything stand at each goal.
@@ -53,7 +51,6 @@ class GradedClass(NamedTuple):
     works: Sequence[GradedWork]
     expected: int
     handed_in: int
-    may_continue: Counter[str]
     losses: Mapping[str, Sequence[Grade]] = {}
     examples: Mapping[tuple[str, str], str] = {}
     goals: Sequence[GoalAccount] = ()
@@ -65,24 +62,20 @@ def graded_class(review: AssignmentReview) -> GradedClass:
         raise UnknownAnswerError(f"{review.name} has not been graded yet")
     works = []
     submitters = set()
-    may_continue: Counter[str] = Counter()
     losses: dict[str, list[Grade]] = {}
     expected = [person for person in review.people.values() if review.finals[person.id].state != "excused"]
     for person in expected:
         record = review.record(person.id)
-        due = review.settings.rules.deadline(person, record.standing.extension).due
         if lost := _lost_grades(review, record):
             losses[person.id] = lost
         for grade in record.grades:
             task = review.items[grade.exercise]
             if grade.status != "missing" and grade.reason_code != "unmatched":
                 submitters.add(person.id)
-            if grade.earned != grade.points and (due is None or history.clock() <= due):
-                may_continue[task.id] += 1
             if isinstance(task, Task) and task.id in record.answers and grade.reason_code != "untouched":
                 works.append(GradedWork(person.id, task, grade, record.answers[task.id], None))
     examples = {key: comment.example for key, comment in review.group_comments().items()}
-    counts = len(expected), len(submitters), may_continue
+    counts = len(expected), len(submitters)
     goals = account_for_goals(_task_grades(review, sorted(submitters)))
     return GradedClass(review.signature, review.settings, dict(review.people), works, *counts, losses, examples, goals)
 

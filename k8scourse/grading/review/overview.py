@@ -53,7 +53,7 @@ def overview_page(site: Site, review: AssignmentReview, *, saved: bool = False) 
         start,
         class_="bar",
     )
-    sections = _files(site, review), _attention(site, review), _release(site, review)
+    sections = _files(site, review), _answers(site, review), _attention(site, review), _release(site, review)
     side = element("aside", *sections, aria_label="Files and ATTENTION")
     panes = element("div", element("div", _table(site, review), class_="grid"), side, class_="overview")
     return site.page(review.name, bar, saved_notice(site, review) if saved else None, panes, keys=_KEYS)
@@ -137,6 +137,28 @@ def _files(site: Site, review: AssignmentReview) -> Html:
         output = element("pre", review.messages, tabindex="0", class_="terminal")
         content.append(element("details", element("summary", "Messages of the latest run"), output))
     return element("section", element("h2", "Grade files"), content)
+
+
+def _answers(site: Site, review: AssignmentReview) -> Html:
+    is_out = element("p", "✔ The answers are out. Later work raises a grade only if you set its points.")
+    return element(
+        "section", element("h2", "Answers"), is_out if review.are_answers_out else answers_form(site, review)
+    )
+
+
+def answers_form(site: Site, review: AssignmentReview, back: str = "") -> Html:
+    """Render the button that gives out the answers. It leads to the overview, or *back* to the class's page."""
+    state = f"The answers are not out, so learners get only what their Check shows. {review.describe_chances()}"
+    effect = "This cannot be undone. Later work then raises a grade only if you set its points."
+    return element(
+        "form",
+        element("p", prose(state)),
+        element("button", "Give out the answers", class_="secondary"),
+        element("progress", hidden="", aria_label="Grading"),
+        element("p", effect, class_="facts"),
+        method="post",
+        action=site.url("answers", back=back),
+    )
 
 
 def _release(site: Site, review: AssignmentReview) -> Html | None:

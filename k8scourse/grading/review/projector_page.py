@@ -4,14 +4,22 @@ from collections.abc import Sequence
 
 from k8scourse.grading.html import Html, element, prose
 from k8scourse.grading.lecture.example import Part
+from k8scourse.grading.review.assignment import AssignmentReview
 from k8scourse.grading.review.class_page import diff, question_for_class
 from k8scourse.grading.review.class_study import ClassResults
 from k8scourse.grading.review.layout import Site
+from k8scourse.grading.review.overview import answers_form
 from k8scourse.grading.review.survey import Group, Shown
-from k8scourse.kube.machinery.text import pluralize
 from k8scourse.views.drawing.markup import Child
 
 _ASSETS = ("class.css", "projector.js")
+
+
+def page_before_answers(site: Site, review: AssignmentReview) -> str:
+    """Render what stands in for every slide until the answers come out."""
+    back = element("a", "Back", href=site.url("statistics"), data_key="o")
+    content = element("h1", "A slide gives the answer away"), answers_form(site, review, back="class"), back
+    return site.page("Show the class", element("div", *content, class_="message"))
 
 
 def projector_page(site: Site, results: ClassResults, group: Group, shown: Shown | None, own_headline: str) -> str:
@@ -38,7 +46,7 @@ def projector_page(site: Site, results: ClassResults, group: Group, shown: Shown
     slide = _slide(results, group, shown, own_headline or observed)
     buttons = [element("button", text, data_move=move) for text, move in (("‹ Previous", "-1"), ("Next ›", "1"))]
     controls = element("nav", element("button", "Exit", id="exit"), buttons, aria_label="Slide", class_="presenter")
-    content = _open_work(results, group), _editor(group, own_headline, observed), slide, controls
+    content = _editor(group, own_headline, observed), slide, controls
     return site.page("Show the class", bar, *content, assets=_ASSETS)
 
 
@@ -56,13 +64,6 @@ def _link_to_next(site: Site, results: ClassResults, group: Group) -> Html | Non
     following = ranked[ranked.index(group) + 1]
     address = site.url("show", task=following.task.id, mistake=following.mistake.key)
     return element("a", "Next mistake", href=address, data_key="n", class_="secondary")
-
-
-def _open_work(results: ClassResults, group: Group) -> Html | None:
-    if not (count := results.graded.may_continue[group.task.id]):
-        return None
-    text = f"This gives away a part of the answer, and {pluralize(count, 'learner')} can still hand in this task."
-    return element("p", element("b", "The work is still open. "), text, class_="warning", role="alert")
 
 
 def _slide(results: ClassResults, group: Group, shown: Shown, headline: str) -> Html:

@@ -26,6 +26,7 @@ from k8scourse.grading.execution.workers import Worker, WorkerDiedError, WorkerT
 from k8scourse.grading.gradebook.comments_file import GroupComment, with_group_comments
 from k8scourse.grading.gradebook.history import Author
 from k8scourse.grading.html import element, prose
+from k8scourse.grading.reports.embargo import LearnerView
 from k8scourse.grading.reports.report import report, style
 from k8scourse.grading.review.answer_page import answer_page, neighbors, replay_step
 from k8scourse.grading.review.assignment import AssignmentReview, Place, UnknownAnswerError
@@ -34,7 +35,7 @@ from k8scourse.grading.review.class_study import ClassResults, ClassStudies, gra
 from k8scourse.grading.review.grade_form import parse_deduction, parse_form, parse_percent, parse_time_form
 from k8scourse.grading.review.layout import Site
 from k8scourse.grading.review.overview import GRADE_FILES, overview_page
-from k8scourse.grading.review.projector_page import projector_page
+from k8scourse.grading.review.projector_page import page_before_answers, projector_page
 from k8scourse.grading.review.survey import Group
 from k8scourse.grading.sanitize import printable
 from k8scourse.grading.scores.final_grades import UNKNOWN_TIME
@@ -87,7 +88,7 @@ class ReviewServer:
         self.studies = ClassStudies(jobs)
         self._replay = lru_cache(maxsize=8)(self._run_replay)
         pages = {"": _Overview, "answer": _Answer, "replay": _Replay, "report": _Report, "file": _File, "grade": _Grade}
-        pages |= {"release": _Release, "statistics": _ClassPage, "show": _Projector}
+        pages |= {"answers": _Answers, "release": _Release, "statistics": _ClassPage, "show": _Projector}
         routes: list[Any] = [(r"/open/([^/]+)", _Launch), (r"/([^/]+)/(review|class|projector)\.(css|js)", _Asset)]
         routes += [(rf"/([^/]+)/([^/]+)/{name}", handler) for name, handler in pages.items()]
         # The access log would contain the token.
@@ -271,6 +272,11 @@ class _ClassPage(_AboutMistakes):
 
 class _Projector(_AboutMistakes):
     async def get(self, *_: str) -> None:
+        if (are_answers_out := await self.attempt(lambda: self.review.are_answers_out)) is None:
+            return
+        if not are_answers_out:
+            await self.show(partial(page_before_answers, self.site, self.review))
+            return
         if (row := await self.row()) is None:
             return
         results, group, saved, _key = row
@@ -367,7 +373,7 @@ class _Report(_Page):
         review, learner = self.review, self.place.learner
         record = review.record(learner)
         final = with_group_comments(review.finals[learner], review.group_comments())
-        return report(record, review.people[learner], review.items, final, review.decisions(learner))
+        return report(LearnerView(record, final, review.decisions(learner)), review.people[learner], review.items)
 
 
 class _File(_Page):
@@ -389,7 +395,12 @@ class _Grade(_Page):
     async def post(self, *_: str) -> None:
         await self.attempt(self.change)
         if self.get_status() == 200:
-            self.redirect(self.site.url(), status=303)
+            self.redirect(self.site.url("statistics" if self.parameter("back") else ""), status=303)
+
+
+class _Answers(_Grade):
+    def change(self) -> None:
+        self.review.write_grade_files(give_out_answers=True)
 
 
 class _Release(_Grade):

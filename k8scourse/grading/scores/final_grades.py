@@ -116,13 +116,15 @@ class FinalGrades:
 
         No score is dropped until all are released, because that would leak information about unreleased grades.
         """
-        shown = [mark for mark in self.marks if mark.released]
-        if len(shown) < len(self.marks):
-            shown = [
-                replace(mark, counts=True, notes=tuple(note for note in mark.notes if note != _DROPPED))
-                for mark in shown
-            ]
-        return replace(self, marks=tuple(shown))
+        final = self if all(mark.released for mark in self.marks) else self.without_dropping()
+        return replace(final, marks=tuple(mark for mark in final.marks if mark.released))
+
+    def without_dropping(self) -> FinalGrades:
+        """Return the grades as they are before the lowest scores are dropped."""
+        marks = []
+        for mark in self.marks:
+            marks.append(replace(mark, counts=True, notes=tuple(note for note in mark.notes if note != _DROPPED)))
+        return replace(self, marks=tuple(marks))
 
     @property
     def earned(self) -> float | None:
