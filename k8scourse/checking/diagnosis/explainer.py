@@ -7,9 +7,10 @@ from functools import cached_property
 from k8scourse.checking.diagnosis.advice import correction
 from k8scourse.checking.diagnosis.case import Case
 from k8scourse.checking.diagnosis.evidence import evidence
-from k8scourse.checking.diagnosis.grouping import grouping, in_general
+from k8scourse.checking.diagnosis.grouping import grouping, in_general, recorded_cause
 from k8scourse.checking.diagnosis.obstacles import Obstacle, obstacles
 from k8scourse.checking.diagnosis.search import Search, search
+from k8scourse.checking.diagnosis.strategies import Differences
 from k8scourse.checking.diagnosis.trials import Budget, Fix, Trials
 from k8scourse.checking.goal_runner import GoalRunner, finish
 from k8scourse.checking.result import Diagnosis, Evaluation
@@ -59,7 +60,14 @@ class Explainer:
         return Evaluation(tuple(goals), tuple(notes), problem)
 
     def _grouped(self, case: Case, diagnosis: Diagnosis) -> Diagnosis:
-        return replace(diagnosis, grouping=grouping(case, self._obstacle))
+        return replace(diagnosis, grouping=grouping(self._first_with_same_cause(case), self._obstacle))
+
+    def _first_with_same_cause(self, case: Case) -> Case:
+        """Return the first goal that fails for the same recorded reason, so that one mistake is counted once."""
+        cause = recorded_cause(case)
+        if not cause or self.session.task.policy.has_independent_goals:
+            return case
+        return next(other for other in self.cases.values() if recorded_cause(other) == cause)
 
     def diagnosis(self, goal_id: str) -> Diagnosis:
         """Return the diagnosis of one of the `cases`. It has the steps of a fix only if nothing is withheld."""
@@ -71,9 +79,17 @@ class Explainer:
         return self._grouped(case, replace(found.diagnosis, remedy=remedy, fix=(), is_correction=bool(remedy)))
 
     def fix(self, goal_id: str) -> Fix | None:
-        """Return the tested fix of one of the `cases`, if the search finds one."""
+        """Return a tested fix of one of the `cases` that a class can read, if the search finds one."""
         mistake = self._search(goal_id).mistake
-        return mistake and mistake.whole
+        if mistake is None:
+            return None
+        fix = mistake.whole
+        if any(step.kind == "edit" for step in fix.trial.steps) or fix.changes[0].target.kind != "object":
+            return fix
+        # An object that is in no file was corrected with a patch. The solution's own commands may be shorter.
+        case = self.cases[goal_id]
+        other = finish(Trials(case).smallest(Differences(case).commands))
+        return min(fix, other, key=_length) if other and other.keeps_goals and not other.broken_rules else fix
 
     def _search(self, goal_id: str) -> Search:
         if goal_id not in self._searches:
@@ -100,3 +116,7 @@ class Explainer:
             except K8sCourseError:
                 continue
         return None
+
+
+def _length(fix: Fix) -> int:
+    return sum(len(step.text) for step in fix.trial.steps)

@@ -17,9 +17,9 @@ from k8scourse.checking.keywords.effect_steps import differing_effect
 from k8scourse.checking.result import Grouping
 from k8scourse.checking.task_session import TaskSession
 from k8scourse.kube.machinery.fieldpath import all_fields, get_path
-from k8scourse.scenario.findings import CommandOutput, FieldValue, ObjectCount
+from k8scourse.scenario.findings import CommandOutput, FieldValue, ObjectCount, ObjectMissing
 from k8scourse.scenario.response import ActionResponse
-from k8scourse.simulation.journal import Reason
+from k8scourse.simulation.journal import Reason, Subject
 from k8scourse.tasks.variants import without_variant
 
 _REFUSALS = ("Invalid", "Forbidden", "Conflict", "TooManyRequests")
@@ -38,6 +38,13 @@ def grouping(case: Case, obstacle: Obstacle | None) -> Grouping:
     if not case.has_work:
         return Grouping("not begun", (), text)
     return Grouping("goal", (case.goal.id, *way_of_failing(case)), text)
+
+
+def recorded_cause(case: Case) -> set[tuple[str, Subject]]:
+    """Return what two goals of one answer share if one mistake fails both, or an empty set if nothing was recorded."""
+    if case.failure and isinstance(missing := case.failure.found, ObjectMissing) and case.failure.about:
+        return {(type(missing).__name__, case.failure.about)}
+    return {(root.code, root.subject) for root in roots(case.findings)}
 
 
 def way_of_failing(case: Case) -> tuple[str, ...]:

@@ -261,7 +261,9 @@ class Gradebook:
             is_current = decision.fingerprint == grade["fingerprint"] and decision.is_valid_for(mark.points)
             if decision.earned is None or not is_current:
                 earned = round(mark.points * percent / 100, 2)
-                changes += self.override(learner, mark.exercise, author, earned=earned, comment=comment)
+                kept = decision.comment if decision.fingerprint == grade["fingerprint"] else ""
+                text = "\n".join(filter(None, dict.fromkeys([kept, comment])))
+                changes += self.override(learner, mark.exercise, author, earned=earned, comment=text)
         return changes
 
     def learners(self) -> list[Learner]:

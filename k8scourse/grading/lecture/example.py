@@ -123,7 +123,8 @@ def _files(session: TaskSession, fix: Sequence[RemedyStep]) -> Iterator[Listing]
         text = _without_comments(texts[path])
         lines = _as_written(edit_listing(path, original, text).lines)
         if path in edits:
-            lines = _around_edit(text, _without_comments(edits[path].text)) or lines
+            corrected = _without_comments(edits[path].text)
+            lines = _with_mistake_marked(_around_edit(text, corrected) or lines, text, corrected)
         yield without_margin(Listing("edit", path, lines))
         # What an earlier version has left behind in the cluster may be the mistake.
         for old, new in list(pairwise(_used_versions(session, path)))[-1:]:
@@ -131,11 +132,16 @@ def _files(session: TaskSession, fix: Sequence[RemedyStep]) -> Iterator[Listing]
 
 
 def _as_written(lines: Sequence[Line]) -> list[Line]:
-    """Turn a diff into the resulting lines, of which the new ones are marked."""
+    """Turn a diff into the resulting lines."""
     if not any(line.role == "added" for line in lines):
         return list(lines)
-    role = "decisive" if any(line.role == "plain" and line.text.strip() for line in lines) else "plain"
-    return [line._replace(role=role) if line.role == "added" else line for line in lines if line.role != "removed"]
+    return [line._replace(role="plain") if line.role == "added" else line for line in lines if line.role != "removed"]
+
+
+def _with_mistake_marked(lines: Sequence[Line], text: str, corrected: str) -> list[Line]:
+    """Mark the lines of a file that its fix replaces. If it keeps an equal line elsewhere, mark neither."""
+    wrong = set(text.splitlines()) - set(corrected.splitlines())
+    return [line._replace(role="decisive") if line.role == "plain" and line.text in wrong else line for line in lines]
 
 
 def _around_edit(text: str, corrected: str) -> list[Line]:

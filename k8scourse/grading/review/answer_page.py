@@ -147,6 +147,9 @@ def _status(review: AssignmentReview, answer: Answer) -> Iterator[Html]:
             f"This log and that of {', '.join(others)} are copies of one file. No points were deducted for this."
         )
     yield from (element("p", prose(text), class_="warning") for text in reasons if text)
+    if equal := review.equal_answers(answer):
+        others = [element("li", display_name(other.person), f": {_given_points(other)}") for other in equal]
+        yield element("div", element("p", "These learners wrote the same:"), element("ul", others), class_="equal")
     facts = [f"−{points:g}: {reason}" for reason, points in review.losses(answer.place).items()]
     facts += final.notes
     if final.earned is None and (check := review.own_check(answer.place)) and set(check.goals) != {None}:
@@ -162,6 +165,14 @@ def _status(review: AssignmentReview, answer: Answer) -> Iterator[Html]:
         facts.append("late, according to the LMS")
     if facts:
         yield element("p", "; ".join(facts), class_="facts")
+
+
+def _given_points(answer: Answer) -> str:
+    """Return what the instructor has given a written answer, before any late penalty."""
+    entered = answer.override
+    if entered.earned is None:
+        return "not graded yet"
+    return f"you gave {max(0, entered.earned - sum(entered.deductions.values())):g} of {answer.item.points}"
 
 
 def _attempts(review: AssignmentReview, answer: Answer, action: str) -> Html | None:

@@ -15,7 +15,7 @@ from k8scourse.grading.audit import GradeAudit, Reasons
 from k8scourse.grading.classroom.course import Assignment
 from k8scourse.grading.classroom.policy import GradingPolicy
 from k8scourse.grading.classroom.roster import Learner
-from k8scourse.grading.classroom.written import GradedItem
+from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
 from k8scourse.grading.execution.grade_log import FILE as GRADE_LOG
 from k8scourse.grading.execution.grade_log import GradeLog
 from k8scourse.grading.execution.grader import GradingEntry
@@ -28,6 +28,7 @@ from k8scourse.grading.gradebook.comments_file import (
     read_comments,
     write_comments,
 )
+from k8scourse.grading.gradebook.database import GradebookError
 from k8scourse.grading.gradebook.history import Author
 from k8scourse.grading.gradebook.overrides_file import Overrides
 from k8scourse.grading.gradebook.repairs_file import REPAIRS_FILE
@@ -40,7 +41,7 @@ from k8scourse.grading.reports.output_folder import HAND_INS, RUN_ATTENTION, gra
 from k8scourse.grading.reports.run_inputs import current_inputs, why_outdated
 from k8scourse.grading.reports.sanity_checks import SIMILAR, Attention, grading_warnings
 from k8scourse.grading.reports.similarity import IdenticalLogs
-from k8scourse.grading.sanitize import printable
+from k8scourse.grading.sanitize import digest, printable
 from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades, GradeOverride
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
 from k8scourse.grading.scores.rulings import GoalData, awaited_goals, doubted_goals
@@ -162,6 +163,7 @@ class AssignmentReview:
         self._overrides: Overrides = {}
         self._remembered: dict[str, list[Grade]] = {}
         self._learners_by_case: defaultdict[tuple[str, str], set[str]] = defaultdict(set)
+        self._learners_by_text: defaultdict[tuple[str, str], list[str]] = defaultdict(list)
         self._run_attention: Attention = {}
         self._deadlines: set[datetime] = set()
         self._audit = GradeAudit(settings.assignment, {})
@@ -185,6 +187,7 @@ class AssignmentReview:
         self.unwritten = set()
         self.logs = IdenticalLogs()
         self._learners_by_case.clear()
+        self._learners_by_text.clear()
         self._deadlines.clear()
         if (settings.out / FINAL_GRADES_FILE).is_file():
             with grading_lock(settings.out), closing(self._open_gradebook()) as gradebook:
@@ -197,6 +200,7 @@ class AssignmentReview:
                 for record in grade_log.read(list(self.people)):
                     self.logs.add(record)
                     self._add_cases(record)
+                    self._add_written_answers(record)
                     deadline = settings.rules.deadline(self.people[record.learner], record.standing.extension)
                     self._deadlines.update(filter(None, (deadline.open_until, deadline.end_of_grace, deadline.closes)))
                 self._audit = GradeAudit(settings.assignment, load_hand_ins(settings.out / HAND_INS))
@@ -208,6 +212,11 @@ class AssignmentReview:
         for grade in (*self._remembered.get(record.learner, ()), *record.earlier, *record.grades):
             for goal in doubted_goals(grade):
                 self._learners_by_case[grade.exercise, goal["case"]].add(record.learner)
+
+    def _add_written_answers(self, record: LearnerGrades) -> None:
+        for grade in record.grades:
+            if grade.status == "written":
+                self._learners_by_text[_text_key(record, grade.exercise)].append(record.learner)
 
     def _file_signature(self) -> object:
         out = self.settings.out
@@ -281,6 +290,11 @@ class AssignmentReview:
     def learners_with(self, task: str, case: str) -> list[str]:
         """Return the learners whom a decision on a doubtful repair concerns."""
         return sorted(self._learners_by_case.get((task, case), ()))
+
+    def equal_answers(self, answer: Answer) -> list[Answer]:
+        """Return the written answers of other learners that have the same text."""
+        learners = self._learners_by_text.get(_text_key(answer.record, answer.item.id), ())
+        return [self.answer(Place(name, answer.item.id)) for name in learners if name != answer.person.id]
 
     def describe_chances(self) -> str:
         """Return a sentence that says who can still hand in, and until when."""
@@ -388,6 +402,20 @@ class AssignmentReview:
                 )
             self._note_entry(gradebook, place)
 
+    def save_comment(self, place: Place, author: Author, comment: str, fingerprint: str) -> None:
+        """Set the comment on the answer with a *fingerprint*, and leave its grade as it is. Raises GradebookError."""
+        answer = self.answer(place)
+        if self._overrides.get(place, answer.override).earned != answer.override.earned:
+            raise GradebookError("your points were for another answer; set the points together with the comment")
+        if isinstance(answer.item, WrittenQuestion):
+            stored = answer.override.comment
+            rubric_lines = stored.removesuffix(answer.item.split_comment(stored)[1]).strip()
+            comment = "\n".join(filter(None, [rubric_lines, comment]))
+        if comment != answer.override.comment:
+            with closing(self._open_gradebook()) as gradebook:
+                gradebook.override(*place, author, earned=None, comment=comment, fingerprint=fingerprint)
+                self._note_entry(gradebook, place)
+
     def edit_group(self, task: str, mistake: str, *, replaces: str = "", **fields: Any) -> None:
         """Set some fields of the `GroupComment` for a mistake. An empty one is removed.
 
@@ -475,6 +503,11 @@ class AssignmentReview:
         self.close()
         self.messages = self._grade(received, give_out_answers)
         self.has_entries = False
+
+
+def _text_key(record: LearnerGrades, question: str) -> tuple[str, str]:
+    """Identify a written answer, apart from case and spaces."""
+    return question, digest([text.casefold().split() for text in record.answers.get(question, {}).values()])
 
 
 def _read_attention(path: Path) -> Attention:

@@ -40,10 +40,15 @@ def saved_fields(answer: Answer) -> Fields:
     return fields
 
 
+def typed_text(fields: Fields, name: str) -> str:
+    """Return what was typed into a text area."""
+    return fields.get(name, "").replace("\r\n", "\n").strip()
+
+
 def parse_form(answer: Answer, fields: Fields, shared: Mapping[str, float]) -> GradeOverride:
     """Return what a form says, given the reusable comments. Raises InvalidPointsError or InvalidRubricScoreError."""
     item = answer.item
-    comment = fields.get("comment", "").replace("\r\n", "\n").strip()
+    comment = typed_text(fields, "comment")
     fingerprint = fields.get("fingerprint", "")
     if isinstance(item, WrittenQuestion):
         earned, lines = item.score([f"{one.name}={fields.get(f'rubric-{one.name}', '')}" for one in item.rubric])
@@ -172,7 +177,8 @@ def grade_form(
             element("p", "These points replace the score and any late penalty.", class_="facts"),
             element("label", element("input", type="checkbox", name="extra_credit", **checked), " Allow extra credit"),
         ]
-    comment = element("textarea", fields.get("comment", ""), name="comment", rows="3", data_key="c")
+    saved = saved_fields(answer)["comment"]
+    comment = element("textarea", fields.get("comment", ""), name="comment", rows="3", data_key="c", data_saved=saved)
     reason = element("input", name="reason", value=fields.get("reason", ""))
     clear = element("button", "Clear", name="clear", value="1", formnovalidate="", class_="secondary")
     return element(

@@ -68,13 +68,16 @@ def _link_to_next(site: Site, results: ClassResults, group: Group) -> Html | Non
 
 def _slide(results: ClassResults, group: Group, shown: Shown, headline: str) -> Html:
     example = shown.example
-    count = f"{len(group.learners)} of {results.graded.handed_in}"
-    goal = [" · ", group.goal_label, prose(example["goal"])] if example["goal"] else None
+    # The author's example fails the same test as the learners' work, but maybe by another mistake.
+    count = "" if shown.is_authors else f"{len(group.learners)} of {results.graded.handed_in}"
+    goal = [count and " · ", group.goal_label, prose(example["goal"])] if example["goal"] else None
     title = element("div", element("h2", prose(headline)), element("p", count, goal, class_="context"), class_="title")
-    who = "An example" if shown.is_authors else "What one of you did"
+    who = "An example from the task's author" if shown.is_authors else "What one of you did"
     done = _part(who, example["done"] or ["Nothing was changed."])
-    # The first sentence of the evidence may be the headline itself.
-    evidence = _part("What the test saw", [part for part in example["evidence"] if part != headline])
+    # The first sentence of the evidence may be the headline itself, but a command's output is no finding without it.
+    rest = [part for part in example["evidence"] if part != headline]
+    has_only_listings = bool(rest) and not any(isinstance(part, str) for part in rest)
+    evidence = _part("What the test saw", example["evidence"] if has_only_listings else rest)
     question = element("section", question_for_class(example), class_="part") if example["belief"] else None
     answer = element("div", question, evidence, _part("A tested fix", example["fix"]))
     return element("article", title, element("div", done), answer, class_="slide", tabindex="0", aria_label="Slide")

@@ -46,26 +46,33 @@ function showProgressWhileGrading() {
   }
 }
 
+/** The comments that were typed and have not been sent. @type {Set<HTMLTextAreaElement>} */
+const unsentComments = new Set();
+
 /**
- * Saving any form loads the page again, so the tab keeps each unsaved comment. A draft ends when the server has
- * another text than the one from which it began.
+ * Saving any form loads the page again, so the tab keeps each text that the server does not have. A draft ends when the
+ * server has another text than the one from which it began.
  * @param {HTMLTextAreaElement} field
  */
 function keepDraft(field) {
   const form = /** @type {HTMLFormElement} */ (field.form);
   const address = new URL(form.action);
   address.searchParams.delete("queue");
-  const answer = form.querySelector("[name=fingerprint]")?.getAttribute("value");
-  const key = `${address} ${field.name} ${answer}`;
+  const subject = form.querySelector("[name=fingerprint], [name=case]")?.getAttribute("value");
+  const key = `${address} ${field.name} ${subject}`;
+  // A form that was rejected comes back with the typed text.
+  const stored = field.dataset.saved ?? field.defaultValue;
   const notice = Object.assign(document.createElement("small"), { textContent: "Not saved yet", hidden: true });
   field.after(notice);
   const update = () => {
-    notice.hidden = field.value === field.defaultValue;
+    notice.hidden = field.value.trim() === stored;
     if (notice.hidden) sessionStorage.removeItem(key);
-    else sessionStorage.setItem(key, JSON.stringify([field.defaultValue, field.value]));
+    else sessionStorage.setItem(key, JSON.stringify([stored, field.value]));
+    if (!notice.hidden && field.name === "comment") unsentComments.add(field);
+    else unsentComments.delete(field);
   };
   const [saved, draft] = JSON.parse(sessionStorage.getItem(key) ?? "[]");
-  if (saved === field.defaultValue && draft.trim() !== saved) {
+  if (saved === stored && draft.trim() !== saved) {
     field.value = draft;
     for (let fold = field.closest("details"); fold; fold = fold.parentElement?.closest("details") ?? null) {
       fold.open = true;
@@ -73,6 +80,42 @@ function keepDraft(field) {
   }
   update();
   field.addEventListener("input", update);
+}
+
+/**
+ * Saves comments without the rest of their forms. One that cannot be saved remains as a draft.
+ * @param {HTMLTextAreaElement[]} fields
+ */
+async function sendComments(fields) {
+  for (const field of fields) {
+    const form = /** @type {HTMLFormElement} */ (field.form);
+    const fingerprint = form.querySelector("[name=fingerprint]")?.getAttribute("value") ?? "";
+    const body = new URLSearchParams({ comment: field.value, fingerprint, only_comment: "1" });
+    await fetch(form.action, { method: "POST", body, redirect: "manual" }).catch(() => {});
+    unsentComments.delete(field);
+  }
+}
+
+/** Every link and button that leaves the page first saves the comments that were typed. */
+function saveCommentsBeforeLeaving() {
+  document.addEventListener("click", (event) => {
+    const link = /** @type {HTMLElement} */ (event.target).closest("a");
+    const staysHere = event.ctrlKey || event.metaKey || link?.getAttribute("href")?.startsWith("#");
+    if (!link || staysHere || !unsentComments.size) return;
+    event.preventDefault();
+    void sendComments([...unsentComments]).then(() => location.assign(link.href));
+  });
+  /** @param {SubmitEvent} event */
+  const beforeSubmit = (event) => {
+    const form = /** @type {HTMLFormElement} */ (event.target);
+    const others = [...unsentComments].filter((field) => field.form !== form);
+    if (!others.length) return unsentComments.clear();
+    event.preventDefault();
+    event.stopPropagation();
+    void sendComments(others).then(() => form.requestSubmit(event.submitter));
+  };
+  document.addEventListener("submit", beforeSubmit, true);
+  addEventListener("beforeunload", (event) => unsentComments.size && event.preventDefault());
 }
 
 // Overview
@@ -128,13 +171,13 @@ function setUpForm(form) {
   };
   let isEdited = false;
   let isSent = false;
-  form.addEventListener("input", () => (isEdited = true));
+  form.addEventListener("input", (event) => (isEdited ||= !(event.target instanceof HTMLTextAreaElement)));
   form.addEventListener("submit", (event) => {
     // A second Enter must not grade whatever the first one loads.
     if (isSent) event.preventDefault();
     isSent = true;
   });
-  // The other forms lead back to this answer or decide it, and the comment is kept as a draft.
+  // The other forms lead back to this answer or decide it.
   document.addEventListener("submit", () => (isEdited = false));
   addEventListener("beforeunload", (event) => isEdited && event.preventDefault());
   form.addEventListener("keydown", (event) => {
@@ -213,6 +256,7 @@ function setUpReplay(replay) {
 
 followTheme();
 showProgressWhileGrading();
+saveCommentsBeforeLeaving();
 for (const field of document.querySelectorAll("textarea")) keepDraft(field);
 if (select(".grid table")) setUpTable(/** @type {HTMLTableElement} */ (select(".grid table")));
 handleShortcuts({

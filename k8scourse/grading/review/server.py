@@ -24,15 +24,23 @@ from k8scourse.errors import K8sCourseError
 from k8scourse.grading.execution.worker_requests import Reply, make_replay_request
 from k8scourse.grading.execution.workers import Worker, WorkerDiedError, WorkerTimeoutError
 from k8scourse.grading.gradebook.comments_file import GroupComment, with_group_comments
+from k8scourse.grading.gradebook.database import GradebookError
 from k8scourse.grading.gradebook.history import Author
 from k8scourse.grading.html import element, prose
 from k8scourse.grading.reports.embargo import LearnerView
 from k8scourse.grading.reports.report import report, style
 from k8scourse.grading.review.answer_page import answer_page, neighbors, replay_step
-from k8scourse.grading.review.assignment import AssignmentReview, Place, UnknownAnswerError
+from k8scourse.grading.review.assignment import Answer, AssignmentReview, Place, UnknownAnswerError
 from k8scourse.grading.review.class_page import class_page, class_page_frame, progress_notice
 from k8scourse.grading.review.class_study import ClassResults, ClassStudies, graded_class
-from k8scourse.grading.review.grade_form import parse_deduction, parse_form, parse_percent, parse_time_form
+from k8scourse.grading.review.grade_form import (
+    parse_deduction,
+    parse_form,
+    parse_percent,
+    parse_time_form,
+    saved_fields,
+    typed_text,
+)
 from k8scourse.grading.review.layout import Site
 from k8scourse.grading.review.overview import GRADE_FILES, overview_page
 from k8scourse.grading.review.projector_page import page_before_answers, projector_page
@@ -319,8 +327,28 @@ class _Answer(_Page):
         """Save a form, and return the reason if it is refused."""
         answer = self.review.answer(self.place)
         author = replace(self.server.author, why=fields.get("reason") or self.server.author.why)
+        is_other_form = not fields.keys().isdisjoint(("withdraw", "repair", "deduction", "received", "percent"))
+        if is_other_form:  # Some of these write the grade files, which must have the comment.
+            self.keep_comment(answer, author, fields)
+        error = self.apply(answer, author, fields)
+        if (error and not is_other_form) or "clear" in fields:
+            self.keep_comment(answer, author, fields)
+        return error
+
+    def keep_comment(self, answer: Answer, author: Author, fields: dict[str, str]) -> None:
+        """Save a comment that was typed before another button. If that is refused, the browser has it as a draft."""
+        comment = typed_text(fields, "comment")
+        if "comment" in fields and comment != saved_fields(answer)["comment"]:
+            with suppress(GradebookError):
+                self.review.save_comment(
+                    self.place, author, comment, fields.get("fingerprint", answer.grade.fingerprint)
+                )
+
+    def apply(self, answer: Answer, author: Author, fields: dict[str, str]) -> str:
         try:
-            if "withdraw" in fields:
+            if "only_comment" in fields:
+                self.keep_comment(answer, author, fields)
+            elif "withdraw" in fields:
                 self.review.withdraw(self.place, author, fields["withdraw"] or None)
             elif "repair" in fields:
                 is_accepted = fields["repair"] == "accept"

@@ -38,6 +38,8 @@ _MAX_EXAMPLES = 10
 """The number of answers among which an example is sought."""
 _MAX_CANDIDATES = 3
 """The number of examples among which one with a fix is sought."""
+_MAX_GAPS = 1
+"""A headline with more gaps is hard to read, so it gets the values of one learner instead."""
 _AUTHORS = "wrong answer "
 _PLAIN_HEADLINES = {
     "goal": "Not met: {goal}",
@@ -287,6 +289,8 @@ class Survey:
         clearest = min(group.occurrences, key=lambda one: one.size)
         seed = clearest.story.work.grade.variant
         text = common_wording([one.text for one in group.occurrences])
+        if text.count("…") > _MAX_GAPS and "…" not in clearest.text:
+            text = f"For example: {clearest.text}"
         if text and group.mistake.kind != "choice":
             text = self._ask(group.task, seed, {"log": clearest.state.log, "text": text}).get("text", "")
             names = NameFilter(self._names_typed(group.occurrences), given_text(group.task, group.task.variant(seed)))
