@@ -46,6 +46,10 @@ def test_the_queue_and_the_replay_work_by_keyboard(page: Page, tmp_path: Path, m
         assert axe_findings(page, page.locator("html")) == []
         page.keyboard.press("h")
         expect(picture).not_to_contain_text("green")
+        press("c", "h", "i", "Escape", "j")
+        press("k")
+        expect(page.get_by_label("Comment for the learner")).to_have_value("hi")
+    assert "comment: hi" in Path("overrides.yaml").read_text()
     assert course.column("final-grades.csv", "learner", "earned") == {"ada": "4", "bob": "6", "cyd": "0", "eve": "0"}
 
 
@@ -76,15 +80,15 @@ def test_a_mistake_is_presented_part_by_part_on_a_projector(
             page.emulate_media(color_scheme=scheme)
             assert axe_findings(page, page.locator("html")) == []
         comments = page.locator("details.comment")
-        for index, text in enumerate(("A draft", "Saved advice")):
+        for index, text in enumerate(("Typed first", "Saved advice")):
             comments.nth(index).locator("summary").click()
             comments.nth(index).get_by_label("Comment").fill(text)
         comments.nth(1).get_by_role("button").click()
         expect(comments.nth(1)).to_contain_text("Your comment for")
-        expect(comments.first.get_by_label("Comment")).to_have_value("A draft")
-        expect(page.locator("small:visible", has_text="Not saved yet")).to_have_count(1)
+        expect(comments.first.get_by_label("Comment")).to_have_value("Typed first")
+        expect(comments.first).to_contain_text("Your comment for")
         mistake.get_by_role("link", name="Show the class").click()
-        expect(page.get_by_role("alert")).to_contain_text("still open")
+        expect(page.get_by_role("button", name="Present")).to_be_visible()
         page.wait_for_load_state()
         assert axe_findings(page, page.locator("html")) == []
         page.keyboard.press("p")
@@ -92,9 +96,9 @@ def test_a_mistake_is_presented_part_by_part_on_a_projector(
         for count, seen in enumerate(("app: shop", "True or false?", "selects no Pod", "+     app: web"), 1):
             expect(page.locator(".part:visible")).to_have_count(count)
             expect(page.locator(".part:visible").last).to_contain_text(seen)
-            expect(page.get_by_role("alert")).to_be_hidden()
+            expect(page.get_by_label("Your headline")).to_be_hidden()
             page.keyboard.press("PageDown")
         assert slide.evaluate("slide => [...slide.children].every(one => one.scrollHeight <= one.clientHeight + 1)")
         page.keyboard.press("Escape")
-        expect(page.get_by_role("alert")).to_be_visible()
+        expect(page.get_by_label("Your headline")).to_be_visible()
     assert errors == []

@@ -10,6 +10,7 @@ from k8scourse.content.loader import find_task
 from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.execution.grader import Grader, GradingEntry
 from k8scourse.grading.execution.request_handlers import handle_request
+from k8scourse.grading.reports.embargo import LearnerView
 from k8scourse.grading.reports.report import report
 from k8scourse.grading.submissions.discovery import find_submissions
 from tests.support.grading.classes import (
@@ -44,7 +45,9 @@ def report_page(tmp_path: Path) -> Path:
     grades = Grader(exercises, [PLACE_ID, PREDICT_ID]).grade(entry, InProcess())
     path = tmp_path / "report.html"
     ((_, final),) = with_final_grades([grades])
-    path.write_text(report(grades, learner, {exercise.id: exercise for exercise in exercises}, final, {}), "utf-8")
+    path.write_text(
+        report(LearnerView(grades, final, {}), learner, {exercise.id: exercise for exercise in exercises}), "utf-8"
+    )
     return path
 
 

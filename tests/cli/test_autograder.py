@@ -20,7 +20,7 @@ from k8scourse.grading.gradebook.repairs_file import REPAIRS_FILE, write_repairs
 from k8scourse.grading.scores.grades import LearnerGrades
 from k8scourse.grading.scores.rulings import undecided_goals
 from tests.support.documents import ROOT, fences
-from tests.support.grading.classes import PLACE_ID, PREDICT_ID, write
+from tests.support.grading.classes import PLACE_ID, PREDICT_ID, hide_a_goal, write
 from tests.support.grading.downloads import Course, download, open_attempt, opened
 
 pytestmark = pytest.mark.slow
@@ -46,11 +46,11 @@ def course(tmp_path: Path, monkeypatch: pytest.MonkeyPatch) -> Course:
     return course
 
 
-def autograde(name: str, content: bytes, email: str = "Ada@example.org") -> tuple[dict, str]:
+def autograde(name: str, content: bytes, email: str = "Ada@example.org", time: str = "") -> tuple[dict, str]:
     """Return the results for a file from an account, and the output that only the instructor sees."""
     write(HOME / "submission" / name, content)
     users = [{"id": 1, "name": email.partition("@")[0], "email": email}]
-    write(HOME / "submission_metadata.json", {"id": 5, "users": users})
+    write(HOME / "submission_metadata.json", {"id": 5, "users": users, "created_at": time})
     environment = {**os.environ, "AUTOGRADER": str(HOME.resolve()), "PYTHON": sys.executable}
     output = subprocess.check_output([SOURCE / "run_autograder"], env=environment, text=True, timeout=120)
     return json.loads((HOME / "results" / "results.json").read_text("utf-8")), output
@@ -112,13 +112,29 @@ def test_the_instructors_points_and_comment_apply_to_the_answer_that_they_saw(co
     upload_again()
     results, _ = autograde("work.zip", work)
     assert [(test.get("score"), test["visibility"]) for test in results["tests"]] == [
-        (2.5, "visible"),
-        (None, "after_due_date"),
+        (2.5, "after_published"),
+        (None, "after_published"),
     ]
     assert (results["score"], results["tests"][1]["output"]) == (2.5, "Close.")
     (HOME / "submission/work.zip").unlink()
     results, _ = autograde("place.ipynb", course.notebook("ada", 0))
-    assert results["output"].startswith("THIS SCORE IS NOT FINAL")
+    assert results["tests"][0]["name"].startswith("PENDING")
+
+
+def test_an_autograder_that_is_built_after_the_answers_gives_later_work_no_points(course: Course) -> None:
+    course.submit(download("gradescope", {"ada": {"place.ipynb": course.notebook("ada", 1)}}))
+    course.grade("--give-out-answers")
+    upload_again()
+    for time, score, pending in (("2020-01-01T10:00:00.5-07:00", 3, 0), ("2999-01-01T10:00:00.5-07:00", 0, 1)):
+        results, _ = autograde("place.ipynb", course.notebook("ada"), time=time)
+        assert (results["score"], results["extra_data"]) == (score, {"pending": pending})
+
+
+def test_a_hidden_goal_keeps_the_whole_exercise_from_the_learner_until_publication(course: Course) -> None:
+    hide_a_goal()
+    shutil.copy(Path("exercises", PLACE_ID, "exercise.yaml"), SOURCE / "lib/exercises" / PLACE_ID)
+    results, _ = autograde("place.ipynb", course.notebook("ada"))
+    assert [test["visibility"] for test in results["tests"]] == ["after_published"] * 2
 
 
 def test_a_score_is_not_final_if_the_learner_worked_on_a_task_that_the_autograder_lacks(course: Course) -> None:

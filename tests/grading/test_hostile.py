@@ -2,6 +2,7 @@
 
 import pytest
 
+from k8scourse.grading.reports.embargo import LearnerView
 from k8scourse.grading.reports.report import report
 from k8scourse.grading.sanitize import canonical_json
 from tests.support.effort import seeds
@@ -32,7 +33,7 @@ def test_no_notebook_does_more_than_lose_its_own_points(tmp_path, root, here) ->
             assert not defect, f"{seed}: {grade.reason}"
             assert 0 <= (grade.earned or 0) <= grade.points, seed
         told = canonical_json(grades.to_dict())
-        page = report(grades, entry.learner, titles, with_final_grades([grades])[0][1], {})
+        page = report(LearnerView(*with_final_grades([grades])[0], {}), entry.learner, titles)
         assert "<script" not in page and page.replace("\n", "").isprintable(), seed
         page.encode()
         if seed % 10 == 0:

@@ -17,7 +17,7 @@ from k8scourse.checking.diagnosis.explainer import Explainer
 from k8scourse.checking.result import RemedyStep
 from k8scourse.checking.task_session import TaskSession
 from k8scourse.checking.wording.listings import Line, Listing, edit_listing, without_margin
-from k8scourse.grading.lecture.mistakes import Mistake, mistakes_of
+from k8scourse.grading.lecture.mistakes import Mistake, as_refused, mistakes_of
 from k8scourse.tasks.model import Goal
 
 _MAX_COMMANDS = 8
@@ -54,7 +54,9 @@ class Example(TypedDict):
 def build_example(session: TaskSession, key: str) -> Example | None:
     """Return the slide for the mistake with a *key*, or None if the session does not have that mistake."""
     explainer = explainer_of(session)
-    mistake = next((one for one in mistakes_of(explainer.compared) if one.key == key), None)
+    # This replay knows no rulings, and a change has a row only once it is refused.
+    mistakes = [*mistakes_of(explainer.compared), *as_refused(explainer.evaluation.notes)]
+    mistake = next((one for one in mistakes if one.key == key), None)
     if mistake is None:
         return None
     goal = next((goal for goal in session.instance.goals if goal.id == mistake.goal), None)

@@ -8,7 +8,7 @@ from collections.abc import Sequence
 from typing import Literal, NamedTuple
 
 from k8scourse.checking.replay import Replay
-from k8scourse.checking.result import Evaluation, GoalResult, TaskResult
+from k8scourse.checking.result import AnswerProblem, Evaluation, GoalResult, TaskResult
 from k8scourse.checking.task_session import TaskSession
 from k8scourse.checking.work import Effort
 from k8scourse.errors import K8sCourseError
@@ -60,8 +60,18 @@ def mistakes_of(result: TaskResult | Evaluation) -> list[Mistake]:
             text = "The answer cannot be read." if problem.kind == "unreadable" else "The server rejects the answer."
             mistakes.append(keyed("slip", "", text, problem.kind))
     mistakes += [_of_goal(goal) for goal in result.goals if goal.verdict == "failed"]
-    broken = {note.key: note for note in result.notes if note.kind == "rule violation"}
-    return [*mistakes, *(keyed("rule", "", note.text, *key) for key, note in broken.items())]
+    broken = {note.key: note for note in result.notes if note.kind == "rule violation" and not note.case}
+    mistakes += [keyed("rule", "", note.text, *key) for key, note in broken.items()]
+    return [*mistakes, *as_refused([note for note in result.notes if note.is_accepted is False])]
+
+
+def as_refused(notes: Sequence[AnswerProblem]) -> list[Mistake]:
+    """Return the one mistake that an answer's unforeseen changes are once they are refused, if it has any."""
+    doubted = [note for note in notes if note.case]
+    if not doubted:
+        return []
+    changes = "; ".join(note.doubt for note in doubted)
+    return [keyed("rule", "", f"A change that the task does not allow: {changes}.", doubted[0].case)]
 
 
 def keyed(kind: Kind, goal: str, text: str, *parts: object) -> Mistake:

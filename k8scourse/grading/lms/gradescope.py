@@ -138,11 +138,20 @@ def _goal_tests(grade: Grade, number: int, title: str) -> Iterator[dict[str, Any
             "status": _status(goal["verdict"] == "passed"),
         }
         name = printable(f"{title}: {goal.get('text') or goal['id']}")
-        yield {"number": f"{number}.{index}", "name": name, **score, "output": _output(goal)}
+        output = printable("\n".join(filter(None, [_output(goal), *_ruling(goal)])))
+        yield {"number": f"{number}.{index}", "name": name, **score, "output": output}
     if penalty := grade.result.get("penalty"):
-        reasons = "\n".join(note["text"] for note in grade.result["notes"] if note["kind"] == "rule violation")
+        broken = [note for note in grade.result["notes"] if note["kind"] == "rule violation"]
+        reasons = "\n".join(line for note in broken for line in (note["text"], *_ruling(note)))
         score = {"score": -penalty, "max_score": 0, "status": _status(False), "output": printable(reasons)}
         yield {"number": f"{number}.{len(goals) + 1}", "name": f"{title}: rules of the task", **score}
+
+
+def _ruling(doubted: Mapping[str, Any]) -> Iterator[str]:
+    if "is_accepted" in doubted:
+        yield from (f"You ran: {command}" for command in doubted["commands"])
+    if doubted.get("reason"):
+        yield f"Your instructor's reason: {doubted['reason']}"
 
 
 def _status(passed: bool) -> str:

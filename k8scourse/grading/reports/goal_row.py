@@ -26,7 +26,19 @@ def problem_block(problem: Mapping[str, Any]) -> Html:
         element("p", element("strong", f"{problem['kind'].capitalize()}{', ' if where else ''}", prose(where))),
         element("pre", problem["text"]),
         element("p", prose(problem["remedy"])) if problem["remedy"] else None,
+        _ruling(problem),
     )
+
+
+def _ruling(doubted: Mapping[str, Any]) -> list[Html]:
+    """Render the commands behind a change on which the instructor has ruled, and the instructor's reason."""
+    parts = []
+    if "is_accepted" in doubted and doubted.get("commands"):
+        parts += [element("p", "You ran:"), element("pre", "\n".join(doubted["commands"]), class_="code")]
+    if doubted.get("reason"):
+        reason = element("pre", prose(doubted["reason"]), class_="written")
+        parts.append(element("div", element("b", "Your instructor's reason:"), reason))
+    return parts
 
 
 def _format_location(item: Mapping[str, Any]) -> str:
@@ -56,7 +68,7 @@ def goal_row(goal: Mapping[str, Any], has_id: bool = False) -> Html:
     advice = [element("p", prose(line)) for line in message.splitlines() if message != text]
     return element(
         "tr",
-        element("td", element("div", prose(text), " ", name), details, advice, class_="goal"),
+        element("td", element("div", prose(text), " ", name), details, advice, _ruling(goal), class_="goal"),
         element("td", word, class_="short"),
         element("td", f"{goal['earned']} of {goal['points']}", class_="number"),
     )

@@ -24,6 +24,7 @@ from k8scourse.kube.machinery.text import pluralize
 from k8scourse.tasks.model import Task
 from k8scourse.views.drawing.markup import fragment
 
+_MAX_NAMES = 8
 _KEYS = (
     ("Enter", "next field, then save"),
     ("f", "full points"),
@@ -106,10 +107,23 @@ def saved_notice(site: Site, review: AssignmentReview, *, in_queue: bool = True)
         return None
     answer = review.answer(review.last_saved)
     final = answer.final
-    notes = "".join(f" ({note})" for note in final.notes)
+    score = score_text(final) + "".join(f" ({note})" for note in final.notes)
+    if final.state == "not due" and answer.grade.earned is not None:
+        score = f"{answer.grade.earned:g} of {final.points} so far"
     back = element("a", "Change it", href=site.answer_url(answer.place, in_queue=in_queue), data_key="u")
-    text = f", {answer.item.title}: {score_text(final)}{notes}. "
-    return element("p", "✔ Saved. ", display_name(answer.person), text, back, role="status", class_="saved")
+    text = [display_name(answer.person), f", {answer.item.title}: {score}. "]
+    return element("p", "✔ ", _what_was_saved(review, answer), text, back, role="status", class_="saved")
+
+
+def _what_was_saved(review: AssignmentReview, answer: Answer) -> list[Html | str]:
+    if review.last_ruling is None:
+        return ["Saved. "]
+    case, is_accepted = review.last_ruling
+    others = [name for name in review.learners_with(answer.item.id, case) if name != answer.person.id]
+    parts: list[Html | str] = ["Accepted" if is_accepted else "Refused"]
+    for number, name in enumerate(others[:_MAX_NAMES]):
+        parts += [", " if number else ", also for ", display_name(review.people[name])]
+    return [*parts, f" and {len(others) - _MAX_NAMES} more. " if len(others) > _MAX_NAMES else ". "]
 
 
 def _bar(site: Site, review: AssignmentReview, answer: Answer, in_queue: bool) -> Html:

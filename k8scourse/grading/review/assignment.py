@@ -135,6 +135,7 @@ class AssignmentReview:
         unwritten: The grades that differ from the grade files.
         has_entries: Whether points were entered here since the grade files were written.
         last_saved: The answer whose points were entered last.
+        last_ruling: The case of that answer and whether it was accepted, if the entry was a ruling.
         signature: Changes whenever the results or the entered points do.
         messages: What the latest run from this page printed.
         are_answers_out: Whether the class may see the answers.
@@ -157,6 +158,7 @@ class AssignmentReview:
         self.unwritten: set[Place] = set()
         self.has_entries = False
         self.last_saved: Place | None = None
+        self.last_ruling: tuple[str, bool] | None = None
         self.messages = ""
         self.are_answers_out = False
         self._grade_log: GradeLog | None = None
@@ -451,6 +453,7 @@ class AssignmentReview:
         self.write_grade_files()
         self.refresh()
         self.last_saved = place
+        self.last_ruling = case, is_accepted
 
     def change_deduction(self, task: str, author: Author, text: str, new_text: str, points: float) -> None:
         """Change a reusable comment on all answers to a question, or remove it. Raises GradebookError."""
@@ -481,6 +484,7 @@ class AssignmentReview:
     def _note_entry(self, gradebook: Gradebook, place: Place) -> None:
         self.has_entries = True
         self.last_saved = place
+        self.last_ruling = None
         self._compute(gradebook, [place.learner])
         self.signature = self._file_signature()
 
@@ -497,6 +501,7 @@ class AssignmentReview:
         self.write_grade_files([f"{place.learner}={text}"])
         self.refresh()
         self.last_saved = place
+        self.last_ruling = None
 
     def write_grade_files(self, received: Sequence[str] = (), *, give_out_answers: bool = False) -> None:
         """Grade new submissions, and write the tables, the reports and the LMS files. Raises K8sCourseError."""

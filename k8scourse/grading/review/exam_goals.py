@@ -1,6 +1,7 @@
 """What an answer opens on: its unforeseen changes, and each goal of an exam that is in doubt or not met."""
 
 from k8scourse.grading.html import Html, element, prose
+from k8scourse.grading.reports.task_and_answer import listing
 from k8scourse.grading.review.assignment import Answer, AssignmentReview
 from k8scourse.grading.scores.rulings import UNFORESEEN, GoalData, doubted_goals
 from k8scourse.kube.machinery.text import pluralize
@@ -14,7 +15,9 @@ def goal_cards(review: AssignmentReview, answer: Answer, action: str) -> list[Ht
     """Render what the instructor may have to decide. The form of a decision is sent to *action*."""
     changes = [goal for goal in (*answer.undecided, *doubted_goals(answer.grade)) if goal["id"] == UNFORESEEN]
     cards = [_unforeseen_card(review, answer, goal, action) for goal in changes[:1]]
-    return [*_goal_cards(review, answer, action), *cards]
+    others = _goal_cards(review, answer, action)
+    is_first = all(goal["id"] == UNFORESEEN for goal in answer.undecided[:1])
+    return [*cards, *others] if is_first else [*others, *cards]
 
 
 def _unforeseen_card(review: AssignmentReview, answer: Answer, changes: GoalData, action: str) -> Html:
@@ -22,6 +25,7 @@ def _unforeseen_card(review: AssignmentReview, answer: Answer, changes: GoalData
         "article",
         element("h3", "A change that the task neither allows nor forbids"),
         [element("p", prose(text), class_="warning") for text in _observations(changes)],
+        _commands(changes),
         _decision(review, answer, changes, action),
         diff_listing(changes["changes"]) if changes["changes"] else None,
         class_="goal",
@@ -58,11 +62,17 @@ def _goal_card(
         element("h3", title, element("small", f" · {points} of {goal['points']} points")),
         element("p", prose(stated.text)),
         [element("p", prose(text), class_="warning") for text in _observations(goal)],
+        _commands(goal),
         _decision(review, answer, goal, action) if is_waiting or "is_accepted" in goal else None,
         diff_listing(goal["changes"]) if goal.get("changes") else None,
         element("p", "The learner has not changed its objects.") if goal.get("changes") == "" else None,
         class_="goal",
     )
+
+
+def _commands(goal: GoalData) -> Html | None:
+    commands = goal.get("commands")
+    return listing("\n".join(f"$ {command}" for command in commands)) if commands else None
 
 
 def diff_listing(diff: str) -> Html:
@@ -87,10 +97,12 @@ def _decision(review: AssignmentReview, answer: Answer, goal: GoalData, action: 
         what, note = "change", f"If you refuse it, it counts as a broken rule. This decides {answers}."
     buttons = []
     for label, key, is_accepted in (("Accept", "a", True), ("Refuse", "x", False)):
-        if goal.get("is_accepted") is not is_accepted:
-            shortcut = {"data_key": key, "aria_keyshortcuts": key} if has_keys else {}
-            buttons.append(element("button", f"{label} the {what}", name="repair", value=label.lower(), **shortcut))
+        shortcut = {"data_key": key, "aria_keyshortcuts": key} if has_keys else {}
+        text = "Save the reason" if goal.get("is_accepted") is is_accepted else f"{label} the {what}"
+        buttons.append(element("button", text, name="repair", value=label.lower(), **shortcut))
     if "is_accepted" in goal:
         note = f"You have {'accepted' if goal['is_accepted'] else 'refused'} it for {answers}."
     case = element("input", type="hidden", name="case", value=goal["case"])
-    return element("form", case, buttons, element("span", note, class_="facts"), method="post", action=action)
+    field = element("textarea", goal.get("reason", ""), name="reason", rows="2")
+    reason = element("label", "Your reason, for the report of everyone who did this (optional)", field, class_="wide")
+    return element("form", case, reason, buttons, element("span", note, class_="facts"), method="post", action=action)

@@ -352,7 +352,8 @@ class _Answer(_Page):
                 self.review.withdraw(self.place, author, fields["withdraw"] or None)
             elif "repair" in fields:
                 is_accepted = fields["repair"] == "accept"
-                self.review.decide_repair(self.place, author, fields.get("case", ""), is_accepted=is_accepted)
+                case, reason = fields.get("case", ""), typed_text(fields, "reason")
+                self.review.decide_repair(self.place, author, case, is_accepted=is_accepted, reason=reason)
             elif "deduction" in fields:
                 self.review.change_deduction(self.place.task, author, fields["deduction"], *parse_deduction(fields))
             elif "received" in fields:

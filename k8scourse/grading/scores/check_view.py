@@ -6,7 +6,7 @@ from dataclasses import replace
 from k8scourse.grading.classroom.written import GradedItem
 from k8scourse.grading.scores.final_grades import GradeOverride
 from k8scourse.grading.scores.grades import Grade
-from k8scourse.grading.scores.rulings import doubted_goals
+from k8scourse.grading.scores.rulings import GoalData, doubted_goals
 from k8scourse.tasks.exams.model import Exam
 from k8scourse.tasks.model import Task
 
@@ -32,8 +32,7 @@ def as_check_shows(grade: Grade) -> Grade:
     goals = []
     is_first = True
     for goal in grade.result["goals"]:
-        is_question = goal["labels"][0] != "expected"
-        if goal["verdict"] != "failed" or (is_question and is_first):
+        if goal["verdict"] != "failed" or (is_first and _is_question(goal)):
             goals.append(goal)
         elif is_first:
             goals.append(goal | _WITHOUT_VALUES)
@@ -42,3 +41,8 @@ def as_check_shows(grade: Grade) -> Grade:
         is_first = is_first and goal["verdict"] != "failed"
     result = {name: value for name, value in grade.result.items() if name != "mistakes"}
     return replace(grade, result=result | {"goals": goals})
+
+
+def _is_question(goal: GoalData) -> bool:
+    """Return whether a failed goal has the option that the learner chose in place of an expected value."""
+    return goal["labels"][0] != "expected"

@@ -1,7 +1,6 @@
 """Import of Gradescope exports, and generation of results.json."""
 
 import json
-from dataclasses import replace
 
 from k8scourse.content.loader import find_task
 from k8scourse.grading.classroom.accounts import Account
@@ -10,7 +9,6 @@ from k8scourse.grading.execution.grader import GradingEntry
 from k8scourse.grading.lms.gradescope import results
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
 from k8scourse.grading.submissions.collection import collect
-from k8scourse.kube.machinery.fieldpath import set_path
 from tests.support.grading.classes import PLACE_ID, PREDICT_ID, answer, archive, notebook, place, solved
 from tests.support.grading.in_process import grader
 
@@ -84,20 +82,17 @@ def test_a_pending_answer_has_the_required_score_and_says_that_it_is_no_grade(tm
     assert "b.ipynb is not valid JSON" in data["output"]
 
 
-def test_only_an_exercise_with_a_hidden_goal_waits_for_publication(root) -> None:
-    visible = place(root)
-    exercises = {"a": visible, "b": replace(visible, raw=set_path(visible.raw, "goals[1].hidden", True))}
-    grades = tuple(Grade(name, "", "", 3, 0, "missing") for name in exercises)
-    tests = results(LearnerGrades("ada", grades), exercises)["tests"]
+def test_only_a_withheld_result_waits_for_publication() -> None:
+    grades = tuple(Grade(name, "", "", 3, 0, "missing") for name in "ab")
+    tests = results(LearnerGrades("ada", grades), {}, withheld=["b"])["tests"]
     assert [(test["visibility"], test["status"]) for test in tests] == [
         ("visible", "failed"),
         ("after_published", "failed"),
     ]
 
 
-def test_the_visible_output_does_not_say_that_an_answer_with_a_hidden_goal_is_pending(root) -> None:
-    task = replace(place(root), raw=set_path(place(root).raw, "goals[1].hidden", True))
-    data = results(LearnerGrades("ada", (Grade("a", "", "", 3, None, "ambiguous"),)), {"a": task})
+def test_the_visible_output_does_not_say_that_a_withheld_answer_is_pending() -> None:
+    data = results(LearnerGrades("ada", (Grade("a", "", "", 3, None, "ambiguous"),)), {}, withheld=["a"])
     assert (data["output"], data["tests"][0]["visibility"]) == ("", "after_published")
 
 

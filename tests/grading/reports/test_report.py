@@ -11,6 +11,7 @@ from k8scourse.grading.classroom.roster import Learner
 from k8scourse.grading.execution.request_handlers import handle_request
 from k8scourse.grading.execution.worker_requests import make_check_request
 from k8scourse.grading.html import prose
+from k8scourse.grading.reports.embargo import LearnerView
 from k8scourse.grading.reports.plain_text import plain_text
 from k8scourse.grading.reports.report import report
 from k8scourse.grading.reports.task_and_answer import answer_text
@@ -35,7 +36,7 @@ UNJUDGED = Grade("demo/place", "v", "s", 3, None, "other variant", "the learner 
 
 def page(*grades: Grade) -> str:
     ((record, final),) = with_final_grades([LearnerGrades("ada", grades)])
-    return report(record, Learner("ada"), {}, final, {})
+    return report(LearnerView(record, final, {}), Learner("ada"), {})
 
 
 def test_a_pending_grade_has_no_total() -> None:
@@ -47,7 +48,7 @@ def test_an_answer_with_the_instructors_points_is_not_called_pending(status) -> 
     grade = replace(UNREAD, status=status)
     decisions = {TASK.id: GradeOverride(8, fingerprint=grade.fingerprint)}
     final = compute_final_grades(Learner("ada"), {TASK.id: [grade]}, decisions, GradingPolicy())
-    html = report(LearnerGrades("ada", (grade,)), Learner("ada"), {}, final, decisions)
+    html = report(LearnerView(LearnerGrades("ada", (grade,)), final, decisions), Learner("ada"), {})
     assert table_rows(html[html.index("<body") : html.index("</html>")])[1][1:3] == [
         "graded by your instructor",
         "8 of 10",
@@ -58,7 +59,7 @@ def test_an_answer_with_the_instructors_points_is_not_called_pending(status) -> 
 def test_an_excused_learner_is_not_told_that_work_is_missing() -> None:
     excused = Standing(is_excused=True)
     final = compute_final_grades(Learner("ada"), {TASK.id: [MISSING]}, {}, GradingPolicy(), standing=excused)
-    body = report(LearnerGrades("ada", (MISSING,)), Learner("ada"), {}, final, {}).partition("<body")[2]
+    body = report(LearnerView(LearnerGrades("ada", (MISSING,)), final, {}), Learner("ada"), {}).partition("<body")[2]
     assert "Excused" in body and "missing" not in body
 
 
@@ -116,7 +117,7 @@ def test_a_learner_reads_the_sentence_of_a_goal_and_not_its_id() -> None:
     result = check_answer(task, task.variant(SELF_STUDY), {"": log}).to_dict()
     grade = Grade(task.id, "v", SELF_STUDY, 2, 1, "graded", first_reason(result), result=result)
     ((record, final),) = with_final_grades([LearnerGrades("ada", (grade,), answers={task.id: {"": log}})])
-    html = report(record, Learner("ada"), {task.id: task}, final, {})
+    html = report(LearnerView(record, final, {}), Learner("ada"), {task.id: task})
     assert "It runs the image <code>nginx:1.27</code>." in html.partition("All exercises")[0]
     assert "goal-2" not in html and HEADER not in html
 
@@ -126,7 +127,9 @@ def test_a_learner_reads_the_sentence_of_a_goal_and_not_its_id() -> None:
 )
 def test_the_raw_total_is_shown_if_it_is_known_and_differs(grade, earned, is_shown) -> None:
     final = FinalGrades("ada", (FinalGrade(TASK.id, earned, 10),))
-    assert ("the latest answers" in report(LearnerGrades("ada", (grade,)), Learner("ada"), {}, final, {})) == is_shown
+    assert (
+        "the latest answers" in report(LearnerView(LearnerGrades("ada", (grade,)), final, {}), Learner("ada"), {})
+    ) == is_shown
 
 
 def opening(name: str, old: str, new: str) -> str:
@@ -139,7 +142,9 @@ def opening(name: str, old: str, new: str) -> str:
     grade = Grade(task.id, "v", SELF_STUDY, result["points"], result["earned"], "graded", result=result)
     ((record, final),) = with_final_grades([LearnerGrades("ada", (grade,))])
     return (
-        report(record, Learner("ada"), {task.id: task}, final, {}).partition("<body")[2].partition("All exercises")[0]
+        report(LearnerView(record, final, {}), Learner("ada"), {task.id: task})
+        .partition("<body")[2]
+        .partition("All exercises")[0]
     )
 
 

@@ -36,6 +36,6 @@ def review(course) -> Iterator[AssignmentReview]:
         job.assignment,
         partial(job.entries, "", has_lock=False),
     )
-    with closing(AssignmentReview("homework", settings, lambda: settings, lambda _: str(course.grade()))) as review:
+    with closing(AssignmentReview("homework", settings, lambda: settings, lambda *_: str(course.grade()))) as review:
         review.refresh()
         yield review

@@ -19,14 +19,16 @@ from k8scourse.course.attempts.attempt import Attempt
 from k8scourse.course.transfer.hand_in import hand_in
 from k8scourse.course.transfer.open_assignment import open_assignment
 from k8scourse.course.working_folder.progress import Progress
-from k8scourse.grading.classroom.roster import Learner
+from k8scourse.grading.classroom.roster import Learner, variant_for
 from k8scourse.grading.execution.cache import LruResultCache
 from k8scourse.grading.gradebook.comments_file import GroupComment, read_comments, write_comments
 from k8scourse.grading.lecture.mistakes import Mistake
 from k8scourse.grading.lecture.names import name_words
 from k8scourse.grading.review import class_study, survey
+from k8scourse.tasks.answer_cells import as_answers
 from k8scourse.tasks.variants import SELF_STUDY
-from tests.support.grading.downloads import Course
+from tests.support.grading.classes import PLACE_ID, write
+from tests.support.grading.downloads import SECRET, Course, open_attempt, opened
 from tests.support.grading.in_process import HereWorkers, InProcess
 from tests.support.grading.reviewing import Client, reviewing
 
@@ -102,7 +104,7 @@ def handed_in(course: Course, requests: list[str]) -> Course:
     submit("ada", corrects, vote=2)
     submit("bob", undoes)
     submit("cyd", gives_up, shares=False)
-    course.grade()
+    course.grade("--give-out-answers")
     return course
 
 
@@ -132,18 +134,19 @@ def test_the_page_counts_learners_and_has_the_rest_of_the_preparation(handed_in)
 
 
 @pytest.mark.fast
-def test_the_projector_has_no_name_and_warns_about_open_work(handed_in) -> None:
+def test_the_projector_has_no_name_and_no_count_above_the_authors_example(handed_in) -> None:
     with reviewing(handed_in) as client:
         page = client.request(first_link(client, r'href="([^"]+/show\?[^"]+)"')).text
     assert not re.search(r"(?i)\b(ada|bob|cyd|kahn|lovelace)\b", page.replace(client.site.token, ""))
     assert "<img" not in page and "What the test saw" in page
-    assert "2 learners can still hand in" in plain(page)
+    assert "An example from the task's author" in plain(page) and "3 of 3" not in page
+    assert re.findall(r'class="decisive">\s*([^<]*)', page) == ["app: shop"]
     assert re.search(r'class="added">\+ [^<]*app: web', page)
 
 
 @pytest.mark.fast
 def test_one_comment_reaches_the_group_and_changes_no_points(handed_in) -> None:
-    handed_in.assignment["due"] = "2030-01-01"  # Comments wait for the deadline.
+    handed_in.assignment["due"] = "2030-01-01"  # Comments wait for the learner's own deadline.
     handed_in.grade()
     before = Path("grades/homework/final-grades.csv").read_text()
     with reviewing(handed_in) as client:
@@ -173,7 +176,7 @@ def with_draft(course: Course, requests: list[str]) -> Course:
     submit("ada", with_old_image("c1"), why="?")
     submit("bob", with_old_image("c2-vanya"), why="?")
     submit("cyd", with_old_image("c3-of-a-longer-name"), why="Scaling copies\n\n\nthe database too.")
-    course.grade()
+    course.grade("--give-out-answers")
     return course
 
 
@@ -273,7 +276,7 @@ def test_a_comment_reaches_the_worksheet_of_the_lms(course, requests) -> None:
         "Identifier,Full name,Email address,Grade,Maximum grade,Last modified (grade),Feedback comments\n"
         "Participant 1,Ada Lovelace,ada@example.org,,3,-,\nParticipant 2,Bob Kahn,bob@example.org,,3,-,\n"
     )
-    course.grade()
+    course.grade("--give-out-answers")
     with reviewing(course) as client:
         client.request(first_link(client, r'action="([^"]+/statistics\?[^"]+)"'), {"comment": "Choose the node."})
     with Path("grades/homework/moodle-grades.csv").open(encoding="utf-8-sig") as sheet:
@@ -302,3 +305,61 @@ def test_a_new_hand_in_costs_only_its_own_share_and_a_hostile_one_only_its_own_e
         text = plain(client.request(client.site.url("statistics")).text)
     assert requests == ["study"]
     assert "3 of 4 Not corrected: 1" in text and "The history of 1 answer could not be replayed" in text
+
+
+@pytest.mark.fast
+def test_there_is_no_slide_until_the_button_gives_out_the_answers(course, requests) -> None:
+    course.assignment |= {"due": "2030-12-31", "late": {"per_day": 10}}
+    files = {f"{name}/a.ipynb": course.notebook(name, 1) for name in ("ada", "bob")}
+    course.submit(files | {f"{name}/timestamp.txt": b"2030-12-30" for name in ("ada", "bob")})
+    course.grade()
+    with reviewing(course) as client:
+        address = first_link(client, r'href="([^"]+/show\?[^"]+)"')
+        page = client.request(address).text
+        assert "can earn points until 2031-01-09 23:59 UTC" in page and "kind: Pod" not in page
+        assert client.request(html.unescape(re.search(r'action="([^"]+)"', page)[1]), {}).status == 303
+        assert "kind: Pod" in client.request(address).text
+        assert "The answers are out" in client.request(client.site.url()).text
+
+
+def test_one_mistake_that_fails_two_goals_takes_one_row(course, requests) -> None:
+    task = find_task("rbac/restrict-to-one-secret")
+    [wrong] = [one for one in task.solution.wrong if "without a binding" in one.misconception]
+    course.assignment = {"exercises": [task.id]}
+    variants = {name: variant_for(task, name, SECRET) for name in ("ada", "bob", "cyd")}
+    answers = {name: as_answers(task, wrong.answer, variant)[""] for name, variant in variants.items()}
+    course.submit({f"{name}/restrict-to-one-secret.yaml": text.encode() for name, text in answers.items()})
+    course.grade()
+    with reviewing(course) as client:
+        page = client.request(client.site.url("statistics")).text
+    assert page.count('class="tally"') == 1 and "3 of 3" in plain(page)
+    assert re.search("<h3>(.*?)</h3>", page)[1].count("…") <= 1
+
+
+def test_a_refused_change_has_a_row_and_its_report_has_the_command_the_reason_and_the_comment(course, requests) -> None:
+    course.assignment["due"] = "2031-01-01 12:00"
+    course.hand_out()
+    for name in ("ada", "bob"):
+        opened(name, name)
+        attempt = open_attempt(Path(name), PLACE_ID)
+        attempt.adopt({"": course.manifest(name)})
+        attempt.run("kubectl delete node n1")
+        write(Path("submissions/homework", name, "work.zip"), hand_in(Path(name), "homework").archive)
+    course.grade()
+    with reviewing(course) as client:
+        address = client.site.url("answer", learner="ada", task=PLACE_ID)
+        case = re.search(r'name="case" value="([^"]+)"', client.request(address).text)[1]
+        form = {"repair": "refuse", "case": case, "reason": "Others need that node.", "comment": "Ask me why."}
+        notice = plain(client.request(client.request(address, form).location).text)
+        assert "Refused, also for Bob Kahn . Ada Lovelace , Put the pod on its node: 1.5 of 3 so far." in notice
+        assert "Others need" not in Path("grades/homework/reports/ada.html").read_text()
+        course.assignment["due"] = "2030-12-31"
+        course.grade("--give-out-answers")
+        page = plain(client.request(client.site.url("statistics")).text)
+        slide = plain(client.request(first_link(client, r'href="([^"]+/show\?[^"]+)"')).text)
+    assert re.search("A change that the task does not allow: .* 2 of 2", page) and "no evidence" not in page
+    assert "kubectl delete node n1" in slide
+    ada, bob = (plain(Path(f"grades/homework/reports/{name}.html").read_text()) for name in ("ada", "bob"))
+    lost_points = bob.partition("All exercises")[0]
+    assert "You ran: kubectl delete node n1 Your instructor's reason: Others need that node." in lost_points
+    assert "Ask me why." in ada and "Ask me why." not in bob

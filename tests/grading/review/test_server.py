@@ -46,6 +46,7 @@ def form_for(client: Client, url: str, **fields: str) -> dict[str, str]:
 
 @pytest.mark.slow
 def test_the_queue_leads_through_every_pending_answer_and_stopping_writes_the_export(graded) -> None:
+    graded.grade("--give-out-answers")
     with reviewing(graded) as client:
         url = client.site.answer_url(Place("bob", PLACE_ID), in_queue=True)
         url = client.request(url, form_for(client, url, points="2", comment="Wrong name.\r\nSee me.")).location
@@ -176,7 +177,7 @@ def test_one_decision_settles_a_wrong_upload_until_the_right_file_arrives(graded
         url = client.site.answer_url(Place("bob", PLACE_ID))
         assert client.request(url, form_for(client, url, percent="101")).status == 400
         assert client.request(url, form_for(client, url, percent="0", note="Wrong file.")).status == 303
-    assert graded.column("canvas-grades.csv", "ID", "Homework (9)")["202"] == "0"
+    assert graded.column("final-grades.csv", "learner", "earned")["bob"] == "0"
     graded.submit(download("canvas", {"bob": {"place.yaml": graded.manifest("bob").encode()}}))
     assert graded.grade()["bob"] == "3"
 
@@ -203,3 +204,39 @@ def test_two_hand_ins_are_two_attempts(course) -> None:
     with reviewing(course) as client:
         page = client.request(client.site.url("answer", learner="ada", task=PLACE_ID)).text
     assert "2 attempts" in page and "best attempt: 2 of 2" in page
+
+
+@pytest.mark.parametrize("button", [{"only_comment": "1"}, {"points": "99"}, {"clear": "1"}, {"withdraw": ""}])
+def test_a_typed_comment_is_saved_whichever_button_follows_it(graded, button) -> None:
+    with reviewing(graded) as client:
+        url = client.site.answer_url(Place("ada", PLACE_ID))
+        client.request(url, form_for(client, url, comment="Look at\r\nthe label.") | button)
+    assert graded.grade("--give-out-answers")["ada"] == ""
+    assert graded.column("final-grades.csv", "learner", PLACE_ID)["ada"] == "1"
+    assert "Look at\nthe label." in Path("grades/homework/reports/ada.html").read_text()
+
+
+def test_a_comment_alone_changes_neither_the_points_of_a_rubric_nor_a_pending_grade(graded) -> None:
+    with reviewing(graded) as client:
+        written, task = (client.site.answer_url(Place("ada", name)) for name in (WHY, PLACE_ID))
+        client.request(written, form_for(client, written, rubric_cause="2", rubric_fix="0", comment="First."))
+        client.request(written, form_for(client, written, comment="Second.") | {"only_comment": "1"})
+        client.request(task, form_for(client, task, points="2"))
+        files = {"place.yaml": graded.manifest("ada").encode(), "why.md": ATTACK.encode()}
+        graded.submit(download("canvas", {"ada": files}))
+        graded.grade()
+        client.request(task, form_for(client, task, comment="New?") | {"only_comment": "1"})
+    graded.grade("--give-out-answers")
+    assert [graded.column("final-grades.csv", "learner", name)["ada"] for name in (WHY, PLACE_ID)] == ["2", ""]
+    assert "0 of 1: Fixes.\nSecond.<" in Path("grades/homework/reports/ada.html").read_text()
+
+
+def test_a_written_answer_lists_the_equal_ones_with_their_points(course) -> None:
+    course.assignment["written"] = {"why": QUESTION}
+    course.submit({"ada/why.md": b"Nodes fail.", "bob/why.md": b"nodes\n fail.\n", "cyd/why.md": b"Pods fail."})
+    course.grade()
+    with reviewing(course) as client:
+        ada, bob, cyd = (client.site.answer_url(Place(name, WHY)) for name in ("ada", "bob", "cyd"))
+        client.request(ada, form_for(client, ada, rubric_cause="2", rubric_fix="0"))
+        assert "Ada Lovelace</bdi>: you gave 2 of 3" in client.request(bob).text
+        assert "wrote the same" not in client.request(cyd).text
