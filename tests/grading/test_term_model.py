@@ -1,6 +1,11 @@
-"""Random terms, compared with a simple model of what each learner has earned."""
+"""Random terms, compared with a simple model of what each learner has earned, and with the laws of grading.
+
+`K8SCOURSE_TERMS=2000 pytest tests/grading/test_term_model.py -k law` tests the laws on that many terms.
+"""
 
 import io
+import os
+import random
 import re
 import shutil
 import tempfile
@@ -33,9 +38,10 @@ from k8scourse.grading.execution.grade_log import GradeLog
 from k8scourse.grading.execution.grader import Grader
 from k8scourse.grading.scores.final_grades import compute_final_grades
 from k8scourse.tasks import model
-from tests.support.effort import examples
+from tests.support.effort import examples, seeds
 from tests.support.grading.downloads import CANVAS_HEADER, Course, open_attempt, opened
 from tests.support.grading.in_process import HereWorkers
+from tests.support.grading.terms import Move, Secrets, playing, random_term
 
 EXERCISE = "deployments/scale-out"
 WRITTEN = "homework/why"
@@ -322,6 +328,76 @@ def test_the_model_notices_a_fault_in_grading(fault: str, monkeypatch: pytest.Mo
     monkeypatch.setattr(f"k8scourse.{target}", replacement)
     with pytest.raises(WrongGradeError):
         run_terms(100, derandomize=True, phases=[Phase.generate], report_multiple_bugs=False)
+
+
+# Laws, which need no model: each compares two plays of the same term.
+
+TERMS = range(int(os.environ.get("K8SCOURSE_TERMS", "0"))) or seeds(2)
+RUNS = ("grade", "give out")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", TERMS)
+def test_law_the_same_inputs_give_the_same_grades_in_any_order_and_after_any_number_of_runs(seed, tmp_path) -> None:
+    term = random_term(seed)
+    with playing(term, tmp_path / "as it happened") as first:
+        for move in term.moves:
+            first.do(move)
+        expected = first.grades()
+    inputs = [move for move in term.moves if move.kind in ("hand in", "extend", "comment")]
+    random.Random(seed).shuffle(inputs)
+    with playing(term, tmp_path / "shuffled", earlier=first) as second:
+        second.rule(first.rulings)
+        if first.moment:  # It is an input too. Some of the work from before it has not been downloaded yet.
+            for move in inputs[::2]:
+                if move.time < first.moment:
+                    second.do(move)
+            second.do(Move("give out", first.moment))
+        for move in inputs:
+            second.do(move)
+        for _ in range(2):
+            second.do(term.moves[-1])
+            assert second.grades() == expected
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", TERMS)
+def test_law_nothing_that_a_learner_receives_before_the_moment_depends_on_a_secret(seed, tmp_path) -> None:
+    term = random_term(seed)
+    other = Secrets("{kubernetes.io/hostname: n2}", hidden_node="n1", comment="Name the node.")
+    histories = []
+    play = None
+    for number, secrets in enumerate((Secrets(), other)):
+        received = []
+        with playing(term, tmp_path / str(number), secrets, earlier=play) as play:
+            for move in takewhile(lambda move: move.kind != "give out", term.moves):
+                play.do(move)
+                if move.kind == "grade" and not play.moment:
+                    received.append(play.received())
+        histories.append(received)
+    assert histories[0] == histories[1] != []
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("seed", TERMS)
+def test_law_work_after_the_moment_raises_no_grade(seed, tmp_path) -> None:
+    term = random_term(seed)
+    moment = [move for move in term.moves if move.kind in RUNS][-2]
+    moves = [move._replace(kind="give out") if move == moment else move for move in term.moves]
+    with playing(term, tmp_path / "with later work") as first:
+        for move in moves:
+            first.do(move)
+        first.do(Move("grade", moment.time + timedelta(weeks=2)))
+        grades = first.grades()
+    with playing(term, tmp_path / "without", earlier=first) as second:
+        second.rule(first.rulings)
+        for move in moves:
+            if move.kind == "extend" or (move.kind == "hand in" and move.time < moment.time):
+                second.do(move)
+        second.do(Move("grade", first.now))
+        # A grade that waits for a ruling may become any number.
+        earned = {place: points for place, points in second.grades().items() if points is not None}
+    assert {place: grades[place] for place in earned if (grades[place] or 0) > earned[place]} == {}
 
 
 # The audit must catch what scoring gets wrong, without knowing how.
