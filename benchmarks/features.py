@@ -145,7 +145,7 @@ def teacher(scale: int, chance: Random, folder: Path) -> Features:
     write_lab(folder, tasks, 5 * scale)
     yield "course assign, exercises", partial(command, folder, "course assign lab")
     write_work(folder, tasks, range(5 * scale))
-    yield "course grade", partial(command, folder, "course grade lab")
+    yield "course grade", partial(command, folder, "course grade lab --give-out-answers")
     yield "course grade again", partial(command, folder, "course grade lab")
     yield "course review", partial(cpu_of_page, folder)
     yield "course total", partial(command, folder, "course total")

@@ -1,20 +1,25 @@
-"""The same notebooks graded by nbgrader and by k8scourse: CPU seconds of both commands, one after the other.
+"""The same notebooks graded by nbgrader and by k8scourse: CPU seconds of both commands, in alternating batches.
 
-All answers differ, and half are wrong. k8scourse grades them twice: as usual, and without explaining any mistake.
+All answers in a batch differ, and half are wrong. k8scourse grades each batch twice from scratch: before the answers
+come out, and with every explanation. The graders take turns, because the speed of a shared machine drifts.
 
 nbgrader runs each notebook in a kernel of its own, whose cells ask the same simulator for the same checks. It may live
 in an environment of its own: the kernel is this Python.
 
     python -m venv nbgrader && nbgrader/bin/pip install nbgrader
-    NBGRADER=nbgrader/bin/nbgrader python -m benchmarks.nbgrader [LEARNERS]
+    NBGRADER=nbgrader/bin/nbgrader python -m benchmarks.nbgrader [LEARNERS_PER_BATCH [BATCHES]]
 """
 
+import csv
 import json
 import os
 import shutil
+import sqlite3
 import sys
 import tempfile
+from collections import defaultdict
 from collections.abc import Iterator, Sequence
+from contextlib import closing
 from pathlib import Path
 from typing import Any
 
@@ -26,20 +31,16 @@ from k8scourse.grading.classroom.roster import variant_for
 from k8scourse.tasks.answer_cells import as_answers
 from k8scourse.tasks.model import Task
 
-LEARNERS = 100
+LEARNERS = 25
+BATCHES = 4
 EXERCISES = 8
 ASSIGNMENT = "week"
 KERNEL = "k8scourse-benchmark"
 CONFIG = (
     f"c = get_config()\nc.CourseDirectory.course_id = 'benchmark'\nc.ExecutePreprocessor.kernel_name = '{KERNEL}'\n"
 )
-_SCORES_ALONE = """
-import runpy
-from unittest.mock import patch
-with patch("k8scourse.grading.execution.grader._Grading._explained", lambda self, task, attempt, grade: grade):
-    runpy.run_module("k8scourse", run_name="__main__")
-"""
-"""Takes the arguments of `python -m k8scourse`, which has no option to leave out the explanations."""
+RUNS = {"before the answers come out": ((), 1 / 6), "with every explanation": (("--give-out-answers",), 1 / 4)}
+"""The further options of each run of k8scourse, and the share of nbgrader's time that it may take."""
 
 
 def find_nbgrader() -> str | None:
@@ -94,44 +95,60 @@ def cpu_of(folder: Path, *words: str) -> float:
     return cpu_of_command(words, folder, ROOT, PATH=programs, JUPYTER_PATH=str(folder / "jupyter"))
 
 
-def points_of(folder: Path) -> tuple[dict[str, float], dict[str, float]]:
-    """Each learner's points, by nbgrader and by k8scourse."""
-    import csv
-    import sqlite3
-
-    with sqlite3.connect(folder / "gradebook.db") as book:
+def their_points(folder: Path) -> dict[str, float]:
+    """Return the points that nbgrader has given each learner."""
+    with closing(sqlite3.connect(folder / "gradebook.db")) as book:
         rows = book.execute(
             "select s.student_id, sum(coalesce(g.auto_score, 0)) from submitted_assignment s"
             " join submitted_notebook n on n.assignment_id = s.id join grade g on g.notebook_id = n.id group by 1"
         )
-        theirs = dict(rows.fetchall())
-    with (folder / "grades/lab" / "final-grades.csv").open(newline="", encoding="utf-8") as file:
-        ours = {row["learner"]: float(row["earned"]) for row in csv.DictReader(file)}
-    return theirs, ours
+        return dict(rows.fetchall())
 
 
-def compare_graders(nbgrader: str, learners: int) -> list[Measurement]:
-    """Grade the same notebooks with nbgrader and with k8scourse, and check that the scores match."""
-    exercises = [find_task(item) for item in exercise_ids()][:EXERCISES]
+def our_points(folder: Path) -> dict[str, float]:
+    """Return the points that k8scourse has given each learner."""
+    with (folder / "grades/lab" / "final-grades.csv").open(newline="", encoding="utf-8-sig") as file:
+        return {row["learner"]: float(row["earned"]) for row in csv.DictReader(file)}
+
+
+def grade_batch(nbgrader: str, exercises: Sequence[Task], learners: int, order: Sequence[str]) -> dict[str, float]:
+    """Return the CPU seconds of nbgrader and of each of the `RUNS`, and check that their scores match."""
+    seconds = {}
+    scores = {}
     with tempfile.TemporaryDirectory() as place:
         folder = Path(place)
         write_course(folder, exercises, learners)
-        cpu_of(folder, nbgrader, "generate_assignment", ASSIGNMENT, "--create")
-        theirs = cpu_of(folder, nbgrader, "autograde", ASSIGNMENT, "--create")
         write_lab(folder, exercises, learners, "submitted")
-        measurements = []
-        for name, program, goal in (
-            ("scores alone", ("-c", _SCORES_ALONE), 1 / 4),
-            ("with every explanation", ("-m", "k8scourse"), 1 / 4),
-        ):
-            ours = cpu_of(folder, sys.executable, *program, *GRADE.split(), "--from", "nbgrader")
-            points = points_of(folder)
-            if points[0] != points[1]:
-                raise SystemExit(f"the two disagree about points: {points}")
-            shutil.rmtree(folder / "grades")  # It has the cached results.
-            title = f"{learners} notebooks of {EXERCISES} exercises, {name}"
-            measurements.append(Measurement(title, ours, "nbgrader", theirs, limit=1.1 * goal))
-    return measurements
+        cpu_of(folder, nbgrader, "generate_assignment", ASSIGNMENT, "--create")
+        for name in order:
+            if name in RUNS:
+                words = *GRADE.split(), "--from", "nbgrader", *RUNS[name][0]
+                seconds[name] = cpu_of(folder, sys.executable, "-m", "k8scourse", *words)
+                scores[name] = our_points(folder)
+                shutil.rmtree(folder / "grades")  # It has the cached results.
+            else:
+                seconds[name] = cpu_of(folder, nbgrader, "autograde", ASSIGNMENT, "--create")
+                scores[name] = their_points(folder)
+    if any(points != scores["nbgrader"] for points in scores.values()):
+        raise SystemExit(f"the graders disagree about points: {scores}")
+    return seconds
+
+
+def compare_graders(nbgrader: str, learners: int, batches: int) -> list[Measurement]:
+    """Grade the same notebooks with nbgrader and with k8scourse."""
+    exercises = [find_task(item) for item in exercise_ids()][:EXERCISES]
+    first, last = RUNS
+    order = [first, "nbgrader", last]
+    seconds: defaultdict[str, float] = defaultdict(float)
+    for _ in range(batches):
+        for name, taken in grade_batch(nbgrader, exercises, learners, order).items():
+            seconds[name] += taken
+        order.reverse()
+    size = f"{batches} × {learners} notebooks of {EXERCISES} exercises"
+    return [
+        Measurement(f"{size}, {name}", seconds[name], "nbgrader", seconds["nbgrader"], limit=1.1 * goal)
+        for name, (_, goal) in RUNS.items()
+    ]
 
 
 def main() -> int:
@@ -141,7 +158,8 @@ def main() -> int:
         print("     comparison skipped: nbgrader is not installed; see benchmarks/nbgrader.py")
         return 0
     learners = int(sys.argv[1]) if sys.argv[1:] else LEARNERS
-    return report(compare_graders(nbgrader, learners))
+    batches = int(sys.argv[2]) if sys.argv[2:] else BATCHES
+    return report(compare_graders(nbgrader, learners, batches))
 
 
 if __name__ == "__main__":
