@@ -76,7 +76,7 @@ def test_every_command_of_the_guide_succeeds(tmp_path: Path, monkeypatch: pytest
                 if command == "course assign homework":
                     run("course review")
     assert set(opened_on) == {"homework"}
-    monkeypatch.setattr(history, "clock", lambda: datetime(2031, 1, 1, tzinfo=UTC))  # Comments wait for the deadline.
+    monkeypatch.setattr(history, "clock", lambda: datetime(2031, 1, 1, tzinfo=UTC))  # Comments wait for Ada's deadline.
     run("course grade homework")
     assert "−0.5: Confuses Pods with nodes." in Path("grades/homework/reports/ada.html").read_text("utf-8")
 

@@ -185,7 +185,7 @@ def test_overrides_survive_the_loss_of_either_copy(course, lost) -> None:
     course.grade()
     set_points(course, "2.5", "--comment", "no: 1e3\n'Très' bien")
     Path(lost).unlink()
-    assert course.grade()["ada"] == "2.5"
+    assert course.grade("--give-out-answers")["ada"] == "2.5"
     assert "Très" in Path("grades/homework/reports/ada.html").read_text("utf-8")
     assert Path(lost).exists()
 

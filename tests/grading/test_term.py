@@ -108,7 +108,7 @@ def test_an_edit_takes_points_from_a_correct_answer_only_on_request(
     edit(old, new)
     assert set(hand_in(term).values()) == {without_regrade}
     term.assignment["regrade"] = [EXERCISE]
-    assert set(term.grade().values()) == {with_regrade}
+    assert set(term.grade("--give-out-answers").values()) == {with_regrade}
     assert handout("ada").raw["task"].split("`")[1] in Path("grades/homework/reports/ada.html").read_text("utf-8")
 
 
@@ -132,7 +132,7 @@ def test_an_answer_is_checked_again_only_after_a_change_to_the_solutions_or_the_
     check_answer = request_handlers.check_answer
 
     def count(*arguments, **options):
-        checked.append("explained" if options["explains"] else "scored")
+        checked.append("explained" if options["compares"] else "scored")
         return check_answer(*arguments, **options)
 
     monkeypatch.setattr(request_handlers, "check_answer", count)
@@ -247,7 +247,7 @@ def test_incidents_are_graded_and_a_dropped_fault_earns_its_points(term: Course)
         uploads[f"{learner}/upload.zip"] = handing_in.hand_in(Path("work", learner), "homework").archive
     term.submit(uploads)
     term.assignment["drop"] = [EXERCISE]
-    term.grade()
+    term.grade("--give-out-answers")
     percent = term.column("final-grades.csv", "learner", "percent")
     assert (percent["ada"], percent[unlucky]) == ("100", "0")
     dropped = incident.fault_name(faults[unlucky])

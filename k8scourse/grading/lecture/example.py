@@ -55,7 +55,7 @@ def build_example(session: TaskSession, key: str) -> Example | None:
     """Return the slide for the mistake with a *key*, or None if the session does not have that mistake."""
     explainer = explainer_of(session)
     # This replay knows no rulings, and a change has a row only once it is refused.
-    mistakes = [*mistakes_of(explainer.compared), *as_refused(explainer.evaluation.notes)]
+    mistakes = [*mistakes_of(explainer.compared), *as_refused(explainer.compared.notes)]
     mistake = next((one for one in mistakes if one.key == key), None)
     if mistake is None:
         return None

@@ -71,7 +71,9 @@ def as_refused(notes: Sequence[AnswerProblem]) -> list[Mistake]:
     if not doubted:
         return []
     changes = "; ".join(note.doubt for note in doubted)
-    return [keyed("rule", "", f"A change that the task does not allow: {changes}.", doubted[0].case)]
+    return [
+        keyed("rule", "", f"A change that the task does not allow: {changes}.", *sorted({note.key for note in doubted}))
+    ]
 
 
 def keyed(kind: Kind, goal: str, text: str, *parts: object) -> Mistake:

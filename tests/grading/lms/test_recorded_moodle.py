@@ -37,7 +37,7 @@ def run(*words: str, code: int = 0) -> str:
 
 
 def grade(name: str, code: int = 0) -> str:
-    return run("course", "grade", name, "--jobs", "1", code=code)
+    return run("course", "grade", name, "--jobs", "1", "--give-out-answers", code=code)
 
 
 def rows(path: str) -> dict[str, dict[str, str]]:

@@ -298,6 +298,7 @@ def test_a_new_hand_in_costs_only_its_own_share_and_a_hostile_one_only_its_own_e
                 data = huge + re.sub(rb"(?m)^\[(\d+)", lambda number: b"[%d" % (int(number[1]) + 3), data)
             changed.writestr(name, b"[" * 100_000 if name.endswith("progress.json") else data)
     path.write_bytes(content.getvalue())
+    path.with_name("timestamp.txt").write_text("2030-12-31")  # This is before the answers came out.
     handed_in.grade()
     assert handed_in.column("final-grades.csv", "learner", TASK)["eve"] == "2"
     requests.clear()
