@@ -39,6 +39,10 @@ def checked[**Parameters, Result](method: Callable[Parameters, Result]) -> Calla
             is_variadic = name in arguments and signature.parameters[name].kind is inspect.Parameter.VAR_POSITIONAL
             for value in given if is_variadic else [given]:
                 if not _fits(value, hints[name]):
+                    if name == "cluster" and hasattr(type(value), "fork"):
+                        raise TypeError(
+                            f"{owner} cannot add to your answer; pass `cluster.fork()`, which is not graded"
+                        )
                     raise TypeError(f"{owner}: `{name}` must be {_describe(hints[name])}, got {reprlib.repr(value)}")
         result = method(*args, **kwargs)
         if type(args[0]).__init__ is call:

@@ -71,6 +71,8 @@ class TerminalSession:
         """Set this to the cluster's count of simulation steps, and Ctrl-C can interrupt a wait that takes many."""
         self.escapes_controls = False
         """Set this if the cluster has other people's text. Files and pipes still get it as it is."""
+        self.listener: Callable[[Write | str], None] = lambda _: None
+        """Set this to get each piece of output with its stream, and each simulator note as a string."""
         self.closed = False
         """Whether the shell has exited. More input starts it again."""
 
@@ -100,6 +102,11 @@ class TerminalSession:
         """A copy of what the shell remembers between commands: its directory, variables, aliases and functions."""
         shell = self._current().shell
         return shell.machine.directory, dict(shell.machine.variables), dict(shell.aliases), dict(shell.functions)
+
+    @property
+    def options(self) -> frozenset[str]:
+        """The letters and names of the options that `set` has turned on."""
+        return frozenset(self._current().shell.options)
 
     def copy_settings(self, other: TerminalSession) -> None:
         """Take over the `settings` of the terminal of another cluster."""
@@ -163,7 +170,10 @@ class TerminalSession:
 
     def take_notes(self) -> tuple[str, ...]:
         """Return the new simulator notes. They are not part of the text that the input methods return."""
-        return tuple(map(self._shown, self._current().take_notes()))
+        notes = tuple(map(self._shown, self._current().take_notes()))
+        for note in notes:
+            self.listener(note)
+        return notes
 
     def take_result(self) -> Output:
         """Return the exit code, and how the typed commands have failed since the last call. It has no `stdout`."""
@@ -310,6 +320,7 @@ class TerminalSession:
                 if isinstance(event, Write):
                     station.shell.machine.budget.check_size(size := size + len(event.text))
                     parts.append(self._shown(event.text))
+                    self.listener(event)
                     if event.is_error:
                         self._errors = (self._errors + event.text)[-_MAX_STREAM_LENGTH:]
                     else:
@@ -319,7 +330,8 @@ class TerminalSession:
                     self._stop()
         except (ScriptLimitError, RecursionError) as error:
             self._stop()
-            self._errors = station.shell.fail(str(error)).text
+            self.listener(failure := station.shell.fail(str(error)))
+            self._errors = failure.text
             parts.append(self._errors)
         except BaseException:
             self._stop()

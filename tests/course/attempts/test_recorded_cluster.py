@@ -50,12 +50,56 @@ def test_results_and_errors_are_those_of_an_ordinary_cluster(cluster: RecordedCl
 
 
 def test_what_cannot_be_recorded_is_refused(cluster: RecordedCluster) -> None:
-    for name in ("stop_kubelet", "set_metric", "restore", "control", "workspace", "terminal", "install"):
+    for name in ("stop_kubelet", "set_metric", "restore", "control", "terminal", "install"):
         assert hasattr(Cluster, name)
         with pytest.raises(NotRecordedError, match="cannot be saved as a part of your answer"):
             getattr(cluster, name)
     with pytest.raises(NotRecordedError, match="`user`"):
-        cluster.kubectl("get pods", user="ann")
+        cluster.kubectl("cordon n1", user="ann", groups=("system:masters",))
+    with pytest.raises(NotRecordedError, match=r"`cluster\.workspace\.remove`"):
+        cluster.workspace.remove("a.yaml")
+
+
+def test_reading_is_allowed_where_nothing_can_be_recorded(tmp_path: Path) -> None:
+    attempt = Attempt.open(TASK, tmp_path)
+    cluster = RecordedCluster(lambda: attempt)
+    cluster.workspace.write_text("notes.txt", "mine")
+    attempt.do(Action("line", "kubectl get pods --watch"))
+    log = list(attempt.action_log.actions)
+    assert "n1" in cluster.kubectl("get nodes").stdout
+    assert "Forbidden" in cluster.kubectl("get nodes", user="ann").stderr
+    assert cluster.shell("cat notes.txt").stdout == cluster.workspace.read_text("notes.txt") == "mine"
+    assert [output.stdout for _, output in cluster.transcript("echo a\necho b")] == ["a\n", "b\n"]
+    assert "/registry/minions/n1" in cluster.etcdctl("get /registry --prefix --keys-only").stdout
+    for script in ("echo other > notes.txt", "echo new > new.txt", "kubectl cordon n1"):
+        with pytest.raises(NotRecordedError, match="still running"):
+            cluster.shell(script)
+    assert (attempt.action_log.actions, cluster.workspace.read_text("notes.txt")) == (log, "mine")
+
+
+def test_a_name_that_means_two_files_is_refused(
+    cluster: RecordedCluster, tmp_path: Path, monkeypatch: pytest.MonkeyPatch
+) -> None:
+    (tmp_path / "notebooks").mkdir()
+    monkeypatch.chdir(tmp_path / "notebooks")
+    mine = "{apiVersion: v1, kind: ConfigMap, metadata: {name: mine}}\n"
+    cluster.write("a.yaml", mine.replace("mine", "given"))
+    for name in ("a.yaml", "b.yaml"):
+        Path(name).write_text(mine)
+    for call in (
+        lambda: cluster.apply("a.yaml"),
+        lambda: cluster.create(Path("b.yaml")),
+        lambda: cluster.what_if("a.yaml"),
+        lambda: cluster.kubectl("apply -f ."),
+        lambda: cluster.shell("cat a.yaml"),
+        lambda: list(cluster.transcript("kubectl apply -f a.yaml")),
+    ):
+        with pytest.raises(NotRecordedError, match=r"%%manifest [ab]\.yaml"):
+            call()
+    assert "given" not in cluster.kubectl("get configmaps", check=True).stdout
+    cluster.write("a.yaml", mine)
+    cluster.shell("mkdir other; echo wrong > other/a.yaml; cd other")
+    assert cluster.apply("a.yaml")["metadata"]["name"] == "mine"
 
 
 def test_a_cell_neither_types_into_a_running_command_nor_leaves_one(tmp_path: Path) -> None:
