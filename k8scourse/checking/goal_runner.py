@@ -8,6 +8,7 @@ from k8scourse.api import Cluster
 from k8scourse.checking.answer_cluster import AnswerBackend
 from k8scourse.checking.change_facts import edit_facts, facts_outside_api, lasting_edits
 from k8scourse.checking.counterexamples import Counterexample
+from k8scourse.checking.earlier_cases import earlier_case
 from k8scourse.checking.effects.facts import is_same_fact
 from k8scourse.checking.failure_reasons import failed_goal, wrong_choice
 from k8scourse.checking.goal_forks import GoalForks, UncheckableError
@@ -89,6 +90,11 @@ class GoalRunner:
         """The task with the learner's values."""
         return self.work.checkpoint.footprint.instance
 
+    @property
+    def variant(self) -> Variant:
+        """The learner's values."""
+        return self.task.variant(self.instance.seed)
+
     @cached_property
     def forks(self) -> GoalForks:
         """The clusters on which the tests run."""
@@ -142,7 +148,9 @@ class GoalRunner:
         if (ruling := self.effort.ruling_on(case)) is None or not ruling.is_accepted:
             self.failures[goal.id], self.ends[goal.id] = failure, end
         result = replace(result, doubts=(*doubts, *allowed.doubts), points_if_accepted=allowed.if_accepted.earned)
-        return replace(result, case=case, changes=net_change(edits))
+        texts = goal.id, _doubt_about(failure.found)
+        earlier = earlier_case("goal", texts, self.work.checkpoint.footprint.edits, self.variant)
+        return replace(result, case=case, earlier_case=earlier, changes=net_change(edits))
 
     def net_edits(self, subjects: Set[str] = frozenset()) -> list[ObjectWrites]:
         """Return the writes that a ruling is about. A test Pod is no part of them, unless it is among *subjects*."""
@@ -166,7 +174,7 @@ class GoalRunner:
     @property
     def _own_values(self) -> Variant:
         """The names and numbers that differ between learners."""
-        return self.task.variant(self.instance.seed)
+        return self.variant
 
     def _gap_behind(self, goal: Goal, end: Cluster, failure: Failure | None) -> AnswerProblem | None:
         """Return why a *failure* may be the simulator's and not the learner's, or None."""

@@ -26,7 +26,18 @@ UNFORESEEN_GROUND = "The task neither allows nor forbids this:"
 _NOT_EVALUATED = {"pending": "Not checked.", "unanswered": "No answer."}
 """The messages of goals that were not checked, for which the task's failure message may be untrue."""
 
-_UNREPORTED = ("sentence", "cause", "source", "field", "is_choice", "chosen", "commands", "is_accepted", "reason")
+_UNREPORTED = (
+    "sentence",
+    "cause",
+    "source",
+    "field",
+    "is_choice",
+    "chosen",
+    "commands",
+    "is_accepted",
+    "reason",
+    "earlier_case",
+)
 _UNREPORTED_OF_DIAGNOSIS = ("fix", "source", "field", "hint", "grouping")
 
 ProblemKind = Literal[
@@ -79,6 +90,8 @@ class AnswerProblem:
     """The instructor's ruling on the case, if there is one."""
     reason: str = ""
     """The instructor's reason for it."""
+    earlier_case: str = ""
+    """The case under which an earlier release may have stored a ruling."""
     traceback: str = ""
     """For the author: where a goal's Python function has stopped without a verdict. Learners do not see it."""
 
@@ -101,7 +114,7 @@ class AnswerProblem:
 def _about_case(item: AnswerProblem | GoalResult) -> dict[str, Any]:
     """Return the fields that a report has only for a case, or only once that has a ruling."""
     ruling = {} if item.is_accepted is None else {"is_accepted": item.is_accepted, "reason": item.reason}
-    return {"commands": list(item.commands), **ruling} if item.case else {}
+    return {"commands": list(item.commands), "earlier_case": item.earlier_case, **ruling} if item.case else {}
 
 
 @dataclass(frozen=True)
@@ -378,6 +391,8 @@ class GoalResult:
     """The instructor's ruling on the case, if there is one."""
     reason: str = ""
     """The instructor's reason for it."""
+    earlier_case: str = ""
+    """The case under which an earlier release may have stored a ruling."""
     is_choice: bool = False
     """Whether `expected` is the option that the learner chose."""
     chosen: str = ""

@@ -3,6 +3,7 @@
 from collections.abc import Sequence
 from dataclasses import replace
 
+from k8scourse.checking.earlier_cases import earlier_case
 from k8scourse.checking.goal_runner import GoalRunner
 from k8scourse.checking.locations import violation_note
 from k8scourse.checking.net_change import net_change
@@ -22,13 +23,16 @@ def violation_notes(
     notes = [violation_note(violation) for violation in violations if not violation.is_unforeseen]
     if not unforeseen or any(violation.costs_points for violation in violations):
         return notes
-    edits = runner.net_edits({violation.subject for violation in unforeseen})
+    subjects = {violation.subject for violation in unforeseen}
+    edits = runner.net_edits(subjects)
     case = runner.case_of("rules", edits)
     doubted = []
     for violation in unforeseen:
         typed = _texts(commands, _steps_behind(violation, edits))
         doubted.append(replace(violation_note(violation), case=case, doubt=violation.text, commands=typed))
-    doubted[0] = replace(doubted[0], changes=net_change(edits))
+    texts = [violation.text for violation in unforeseen]
+    earlier = earlier_case("rules", texts, runner.work.checkpoint.footprint.edits, runner.variant, subjects)
+    doubted[0] = replace(doubted[0], changes=net_change(edits), earlier_case=earlier)
     ruling = runner.effort.ruling_on(case)
     return [*notes, *(doubted if ruling is None else ruled_notes(doubted, ruling))]
 

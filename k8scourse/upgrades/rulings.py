@@ -1,7 +1,8 @@
 """Finds the present case of each ruling from a release up to 0.10.0, whose cases could cover unequal answers.
 
 The gradebook has the results that such a release stored. A ruling moves to the case that those answers have now, if
-they agree on one. Otherwise nobody knows which of them the instructor has read, so they need new rulings.
+they agree on one. Otherwise nobody knows which of them the instructor has read, so they need new rulings. Without a
+gradebook, all present answers that would have had the earlier case must agree.
 """
 
 from collections import defaultdict
@@ -15,7 +16,8 @@ class RegradedAnswer(NamedTuple):
     """An answer with the result that the gradebook has, and with its present one."""
 
     exercise: str
-    stored: _Result
+    stored: _Result | None
+    """None if there is no gradebook."""
     present: _Result
     was_pending: bool
     """Whether the learner's grade was ever pending. Work that came after the ruling never was."""
@@ -32,12 +34,13 @@ def present_cases(answers: Iterable[RegradedAnswer]) -> dict[tuple[str, str], st
     unread: defaultdict[tuple[str, str], set[str]] = defaultdict(set)
     for answer in answers:
         present = _cases_by_goal(answer.present)
-        for goal, case in _cases_by_goal(answer.stored).items():
+        stored = _cases_by_goal(answer.stored) if answer.stored else _cases_by_goal(answer.present, "earlier_case")
+        for goal, case in stored.items():
             if goal in present:
                 (read if answer.was_pending else unread)[answer.exercise, case].add(present[goal])
     return {earlier: min(cases) for earlier, cases in (unread | read).items() if len(cases) == 1}
 
 
-def _cases_by_goal(result: _Result) -> dict[str, str]:
+def _cases_by_goal(result: _Result, key: str = "case") -> dict[str, str]:
     """Return the case of each goal by its ID, and that of the notes under the empty string."""
-    return {item.get("id", ""): item["case"] for item in (*result["goals"], *result["notes"]) if item.get("case")}
+    return {item.get("id", ""): item[key] for item in (*result["goals"], *result["notes"]) if item.get(key)}

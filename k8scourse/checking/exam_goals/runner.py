@@ -51,15 +51,11 @@ class ExamRunner(GoalRunner):
     exam: PrivateExam
     _with_new_pods: dict[AnswerBackend, list[AnswerBackend]] = field(default_factory=dict)
 
-    @property
-    def _variant(self) -> Variant:
-        return self.exam.variant(self.instance.seed)
-
     def is_judged_by_goals(self, violation: Violation) -> bool:
         if not violation.objects:
             return False
         kind = violation.objects[0]["kind"]
-        healthy = [obj for obj in self.exam.healthy_objects(self._variant) if obj["kind"] == kind]
+        healthy = [obj for obj in self.exam.healthy_objects(self.variant) if obj["kind"] == kind]
         if violation.verb == "created":
             return kind in ACCESS_KINDS and bool(healthy)
         if kind == "Ingress" and _published(violation.objects[:1]) <= _published(healthy):
@@ -94,7 +90,9 @@ class ExamRunner(GoalRunner):
             return result
         doubts = doubts or partial_doubts
         texts = tuple(dict.fromkeys(judgment.text for judgment in doubts))
-        result = replace(result, doubts=texts, case=self._case(goal, doubts), points_if_accepted=if_accepted)
+        earlier = case_id(goal.id, self._in_any_variant(goal, [judgment.facts for judgment in doubts]))
+        result = replace(result, doubts=texts, points_if_accepted=if_accepted)
+        result = replace(result, case=self._case(goal, doubts), earlier_case=earlier)
         return result if failure else replace(result, verdict="pending", found=". ".join(texts))
 
     def _judge(self, goal: Goal) -> _Outcome:
@@ -111,7 +109,7 @@ class ExamRunner(GoalRunner):
         return _Outcome(None, judgments)
 
     def _compare(self, goal: Goal) -> GoalComparison:
-        return GoalComparison(self.exam, self._variant, goal, self.final_state)
+        return GoalComparison(self.exam, self.variant, goal, self.final_state)
 
     def _test(self, start: AnswerBackend, goal: Goal) -> GoalResult | None:
         """Run a further test of a goal, without replacing what is remembered of its first one."""
@@ -136,7 +134,7 @@ class ExamRunner(GoalRunner):
                 (doubted if doubts else repaired).update(repair.faults)
                 all_doubts += doubts
         comparison = self._compare(goal)
-        for number, faulty in enumerate(self.exam.single_faults(goal.id, self._variant).values(), 1):
+        for number, faulty in enumerate(self.exam.single_faults(goal.id, self.variant).values(), 1):
             if str(number) not in repaired and comparison.is_repaired(faulty):
                 repaired.add(str(number))
         return repaired, doubted, all_doubts
@@ -159,7 +157,7 @@ class ExamRunner(GoalRunner):
         """Return a fork in which the application's Pods were just deleted. Its bare Pods are created again."""
         backend = start.fork()
         backend.cluster.limit_steps(self.effort.max_steps * self.task.max_steps_factor)
-        given = [*(located.value for located in self.instance.given), *self.exam.healthy_objects(self._variant)]
+        given = [*(located.value for located in self.instance.given), *self.exam.healthy_objects(self.variant)]
         given_ids = set(map(object_id, given))
         for namespace in sorted({obj["metadata"].get("namespace", "default") for obj in given}):
             names = []
@@ -176,7 +174,7 @@ class ExamRunner(GoalRunner):
 
     def _healthy_application_lasts(self, name: str) -> bool:
         goal = next(goal for goal in self.instance.goals if goal.id == name)
-        own = self.exam.healthy_objects(self._variant)
+        own = self.exam.healthy_objects(self.variant)
         ids = set(map(object_id, own))
         shared = [located.value for located in self.instance.given if object_id(located.value) not in ids]
         healthy = replace(self.instance, given=with_paths([*shared, *own], ("given",)))
@@ -186,7 +184,7 @@ class ExamRunner(GoalRunner):
 
     def net_edits(self, subjects: Set[str] = frozenset()) -> list[ObjectWrites]:
         """Return the writes to *subjects* and to what belongs to no goal. The goals answer for their own objects."""
-        of_goals = set(map(object_id, self.exam.healthy_objects(self._variant))) - subjects
+        of_goals = set(map(object_id, self.exam.healthy_objects(self.variant))) - subjects
         edits = []
         for edit in super().net_edits(subjects):
             obj = edit.original or edit.written or {}
@@ -203,26 +201,29 @@ class ExamRunner(GoalRunner):
     @property
     def _own_values(self) -> Variant:
         names = self.exam.settings.get("variables", {})  # The other values only choose the faults.
-        return Variant(self.instance.seed, {name: self._variant.values[name] for name in names})
+        return Variant(self.instance.seed, {name: self.variant.values[name] for name in names})
 
     def _case(self, goal: Goal, doubts: Sequence[Judgment]) -> str:
         """Return an ID that answers share if they differ from the healthy application in the same way.
 
         Each learner starts from another fault, so that difference is their net change. The other goals are independent.
         """
-        differences = [(one.place, one.expected, one.found) for one in self._compare(goal).differences]
-        facts = {
-            json.dumps(fact, sort_keys=True, default=_plain)
-            for fact in (*differences, *(judgment.facts for judgment in doubts))
-        }
+        comparison = self._compare(goal)
+        # What is wrong fails whatever the ruling is, and may be a fault that the learner has not touched.
+        others = [one for one in comparison.differences if comparison.verdict(one) is not Verdict.WRONG]
+        facts = [*((one.place, one.expected, one.found) for one in others), *(judgment.facts for judgment in doubts)]
+        return case_id(goal.id, self._in_any_variant(goal, facts) | edit_facts(self.net_edits(), self._own_values))
+
+    def _in_any_variant(self, goal: Goal, data: Sequence[object]) -> set[str]:
+        facts = {json.dumps(fact, sort_keys=True, default=_plain) for fact in data}
         # Learners have different names and numbers for the same things.
-        variables = {name: self._variant.values[name] for name in self.exam.variables_of(goal.id)}
+        variables = {name: self.variant.values[name] for name in self.exam.variables_of(goal.id)}
         paths = {str(value): path for path, value in all_fields(variables) if isinstance(value, str | int)}
         for value in sorted(filter(None, paths), key=len, reverse=True):
             pattern = re.compile(rf"(?<!\w){re.escape(value)}(?!\w)")
             stand_in = format_path(paths[value]).encode().hex()
             facts = {pattern.sub(f"_{stand_in}", text) for text in facts}
-        return case_id(goal.id, facts | edit_facts(self.net_edits(), self._own_values))
+        return facts
 
 
 def _published(ingresses: Sequence[Object]) -> set[str]:

@@ -16,7 +16,8 @@ def carried_over(rulings: CourseRulings, gradebook: Gradebook, graded: Iterable[
         for grade in attempts:
             if grade.result and is_from_earlier_release(grade.result):
                 stored[learner, grade.exercise, grade.fingerprint] = grade.result
-    if not stored:
+    ungraded = {exercise for exercise in {exercise for exercise, _ in rulings} if not gradebook.has_grades([exercise])}
+    if not (stored or ungraded):
         return rulings
     changes = (entry.change for entry in gradebook.history())
     pending = {(change.learner, change.exercise) for change in changes if change.after.startswith("pending")}
@@ -24,7 +25,8 @@ def carried_over(rulings: CourseRulings, gradebook: Gradebook, graded: Iterable[
     for record in graded:
         for grade in (*record.earlier, *record.grades):
             place = record.learner, grade.exercise
-            if grade.result and (result := stored.get((*place, grade.fingerprint))):
+            result = stored.get((*place, grade.fingerprint))
+            if grade.result and (result or grade.exercise in ungraded):
                 answers.append(RegradedAnswer(grade.exercise, result, grade.result, place in pending))
     return _moved(rulings, present_cases(answers))
 
