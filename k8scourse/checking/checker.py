@@ -41,11 +41,13 @@ from k8scourse.checking.result import (
 from k8scourse.checking.rules.exemptions import outcome_violations, without_excused
 from k8scourse.checking.rules.footprint import Violation
 from k8scourse.checking.rules.weighing import weighed
+from k8scourse.checking.rules.writes import OPENING
 from k8scourse.checking.rulings import Rulings
 from k8scourse.checking.task_session import Checkpoint, TaskSession
 from k8scourse.checking.unforeseen import violation_notes, with_commands
 from k8scourse.checking.work import Effort, Work, works_of
 from k8scourse.kube.addons.kubeadm.nodes import KubeadmNodes
+from k8scourse.kube.machinery.fieldpath import all_fields, get_path
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.scenario.keywords import NotSimulatedError
 from k8scourse.session.actions import Action
@@ -297,16 +299,31 @@ def _best_goals(
 ) -> Steps[tuple[GoalRunner, Evaluation]]:
     """Check the goals with and without what may be test objects, and return the first of the best runs."""
     runs = []
-    for ignored in _test_objects(work.checkpoint):
-        if isinstance(task, PrivateExam):
-            runner = ExamRunner(task, work, effort, ignored, exam=task)
-        else:
-            runner = GoalRunner(task, work, effort, ignored, passed)
+    guesses = list(_test_objects(work.checkpoint))
+    # A test Pod may have any name, even one that the task uses for something else. If all fails, this explains least.
+    all_pods = [*guesses[0], *(pod for pod in _unrequested_pods(work.checkpoint) if pod not in guesses[0])]
+    for ignored in guesses if all_pods == guesses[0] or task.project else [all_pods, *guesses]:
+        # Another guess makes another case, so a refusal must not lead to one.
+        runner = _runner(task, work, effort._replace(rulings=()), ignored, passed)
         evaluation = yield from _check_goals(runner)
         runs.append((runner, evaluation))
-        if evaluation.is_solved or task.project:
+        if evaluation.if_accepted.is_solved or task.project:
             break
-    return max(runs, key=lambda run: (run[1].if_accepted.earned + run[0].assumed_points, run[1].earned))
+    runs.sort(key=lambda run: run[0].ignored is all_pods)
+    runner, evaluation = max(runs, key=lambda run: (run[1].if_accepted.earned + run[0].assumed_points, run[1].earned))
+    if not any(effort.ruling_on(goal.case) for goal in evaluation.goals):
+        runner.effort = effort
+        return runner, evaluation
+    runner = _runner(task, work, effort, runner.ignored, passed)
+    return runner, (yield from _check_goals(runner))
+
+
+def _runner(
+    task: Task, work: Work, effort: Effort, ignored: Sequence[Object], passed: PassedTests | None
+) -> GoalRunner:
+    if isinstance(task, PrivateExam):
+        return ExamRunner(task, work, effort, ignored, exam=task)
+    return GoalRunner(task, work, effort, ignored, passed)
 
 
 def _test_objects(checkpoint: Checkpoint) -> Iterator[list[Object]]:
@@ -318,6 +335,18 @@ def _test_objects(checkpoint: Checkpoint) -> Iterator[list[Object]]:
         yield checkpoint.extras  # The task may ask for a Pod and leave its name to the learner.
     if workloads := [obj for obj in unnamed if obj["kind"] in ("Deployment", "Job")]:
         yield [*checkpoint.extras, *pods, *workloads]
+
+
+def _unrequested_pods(checkpoint: Checkpoint) -> list[Object]:
+    """Return the Pods that the learner has created, except for those that a starter or a goal has as a Pod."""
+    footprint = checkpoint.footprint
+    requested = {obj["metadata"].get("name") for obj in footprint.starter if obj["kind"] == "Pod"}
+    steps = [goal.steps for goal in footprint.instance.goals]
+    for path, name in all_fields(steps):
+        if path[-1] == "pod" or (path[-1] == "name" and get_path(steps, (*path[:-1], "kind")) == "Pod"):
+            requested.add(str(name))
+    pods = [edit.remaining for edit in footprint.edits if edit.is_created and edit.writes[0].step != OPENING]
+    return [pod for pod in pods if pod and pod["kind"] == "Pod" and pod["metadata"]["name"] not in requested]
 
 
 def _check_goals(runner: GoalRunner) -> Steps[Evaluation]:

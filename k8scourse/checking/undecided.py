@@ -29,7 +29,10 @@ from k8scourse.kube.kubelet.queries import AssumedPart
 from k8scourse.kube.kubelet.runtime import all_containers
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.unstructured import string_map
+from k8scourse.tasks.digests import without_wording
+from k8scourse.tasks.handout import Handout
 from k8scourse.tasks.model import Task
+from k8scourse.tasks.variants import substitute_variables
 
 _WORD = re.compile(r"[\w./:@-]*\w")
 _SIMULATED = {
@@ -190,7 +193,16 @@ def _last_part(image: str) -> str:
 
 @lru_cache(maxsize=64)
 def _words_of_task(task: Task, seed: str) -> frozenset[str]:
-    return _words(json.dumps(task.definition(task.variant(seed))))
+    """Return the words of a task's setup, tests and solutions.
+
+    A handout has no solutions and decides no grade, so there the prose takes their place.
+    """
+    variant = task.variant(seed)
+    content = task.definition(variant)
+    if isinstance(task, Handout):
+        return _words(json.dumps(content))
+    solutions = substitute_variables(list(task.correct_answers(variant)), variant.values)
+    return _words(json.dumps([without_wording(content), content.get("image_tag"), solutions]))
 
 
 def _words(text: str) -> frozenset[str]:

@@ -40,6 +40,12 @@ def requirements_digest(content: Mapping[str, Any]) -> str:
     return _digest(requirements)
 
 
+def without_wording(content: Mapping[str, Any]) -> dict[str, Any]:
+    """Return a task's content without what an author can reword at any time."""
+    goals = [_without(goal, _GOAL_WORDING_KEYS) for goal in content["goals"]]
+    return {**_without(content, _PRESENTATION_KEYS), "goals": goals}
+
+
 def start_digest(content: Mapping[str, Any]) -> str:
     """Return a digest of the state on which a learner's actions are replayed."""
     return _digest([content.get(key) for key in _START_KEYS])

@@ -3,6 +3,7 @@
 import dataclasses
 import hashlib
 import json
+import re
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from dataclasses import dataclass, field, replace
 from functools import cached_property, lru_cache
@@ -10,6 +11,7 @@ from pathlib import Path as FilePath
 from typing import Any, Literal
 
 from k8scourse.host.build import build_id
+from k8scourse.kube.machinery.fieldpath import all_fields
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.machinery.yaml import read_documents
 from k8scourse.messages.task import IncidentReport
@@ -168,6 +170,11 @@ class Goal:
         return any(word in steps for word, record in KEYWORDS.items() if record.counts_requests)
 
     @property
+    def steps(self) -> list[Any]:
+        """The actions and expectations of its test, as they are written."""
+        return [*(step.value for step in (*self.do, *self.expect)), self.guards]
+
+    @property
     def page_expectations(self) -> list[LocatedValue]:
         """The expectations that visitors get a working page."""
         return [item for item in self.expect if applies(keyword_of(item.value).is_page, item.value)]
@@ -219,8 +226,11 @@ class TaskInstance:
         return self.questions if self.policy.is_from_pool else ()
 
     def names(self, name: str) -> bool:
-        """Return whether the text or a goal has *name* in backticks."""
-        return any(f"`{name}`" in text for text in (self.text, *(goal.text for goal in self.goals)))
+        """Return whether a test, a starter or `allow` has *name*. The prose is left out, so that it decides nothing."""
+        allowed = [entry.name for rules in self.restrictions.values() for entry in rules.allow]
+        data = [self.starter, self.files, allowed, *([goal.steps, goal.code, goal.variant] for goal in self.goals)]
+        word = re.compile(rf"(?<![\w-]){re.escape(name)}(?![\w-])")
+        return any(isinstance(text, str) and word.search(text) for _, text in all_fields(data))
 
 
 @dataclass(frozen=True, slots=True)

@@ -3,6 +3,7 @@
 import pytest
 
 from k8scourse.checking.checker import check_answer
+from k8scourse.checking.rulings import Ruling
 from k8scourse.tasks.answer_cells import as_answers
 from tests.support.checking.exercises import grade, make_exercise
 from tests.support.checking.rules import GOAL, SCALE
@@ -87,6 +88,92 @@ def test_changes_that_only_have_the_same_description_are_separate_cases(task):
         case_of(task, f"kubectl set image deployment/web nginx={image}") for image in ("nginx:1.27", "httpd")
     )
     assert "" != first != second != ""
+
+
+PRIORITY = """kubectl patch deployment web -p 'spec: {template: {spec: {priorityClassName: sale}}}'"""
+LOW = f"kubectl create priorityclass sale --value=-45678\n{PRIORITY}"
+
+
+@pytest.mark.parametrize(
+    ("other", "is_equal"),
+    [
+        (f"kubectl create priorityclass sale --value=7; kubectl delete priorityclass sale\n{LOW}", True),
+        (f"{LOW}\nkubectl delete pods --all; kubectl rollout restart deployment web; sleep 90", True),
+        (f"{LOW}\nkubectl run client --image=busybox -- sleep 60", True),
+        (f"kubectl label deployment other a=b; kubectl label deployment other a-\n{LOW}", True),
+        (LOW.replace("-45678", "-99999"), False),
+        (LOW.replace("-45678", "-45678 --preemption-policy=Never"), False),
+        (f"{LOW}\nkubectl create configmap more", False),
+    ],
+)
+def test_a_case_is_the_whole_net_change_and_nothing_else(task, other, is_equal):
+    cases = [grade(task, f"{SCALE}\n{answer}\nkubectl cordon n2").notes[-1].case for answer in (LOW, other)]
+    assert all(cases)
+    assert (cases[0] == cases[1]) == is_equal
+
+
+def test_a_claim_that_is_created_again_has_one_case_however_many_tries_it_takes(tmp_path):
+    spec = "{accessModes: [ReadWriteOnce], resources: {requests: {storage: %s}}}"
+    claim = f"{{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {{name: data}}, spec: {spec}}}"
+    settings = f"{{addons: [minikube], given: [{claim % '1Gi'}], rules: {{allow: [kind: PersistentVolumeClaim]}}}}"
+    goal = "field: {kind: PersistentVolumeClaim, name: data, path: spec.resources.requests.storage, equals: 2Gi}"
+    task = make_exercise(tmp_path, settings, goal, solution="kubectl get pvc")
+    again = f"kubectl delete pvc data; echo '{claim % '2Gi'}' | kubectl apply -f -\n"
+    once, twice = (grade(task, again * tries).notes for tries in (1, 2))
+    assert len({note.case for note in (*once, *twice)}) == 1
+    assert not any("hostPath" in note.text for note in once)
+
+
+def test_a_ruling_and_its_commands_are_in_the_result(task):
+    answers = {"": f"{SCALE}\nkubectl cordon n1\nkubectl uncordon n1\nkubectl get nodes\nkubectl cordon n2"}
+    [note] = check_answer(task, task.variant("1"), answers).notes
+    refused = check_answer(task, task.variant("1"), answers, rulings={note.case: Ruling(False, "We need n2.")})
+    [data] = refused.to_dict()["notes"]
+    assert (refused.earned, data["is_accepted"], data["reason"]) == (1, False, "We need n2.")
+    assert data["commands"] == ["kubectl cordon n2"]
+
+
+LOGIN = """
+task: Scale `web`, and weaken nothing.
+setup:
+- kubectl: create deployment web --image=nginx
+- kubectl: create secret generic db --from-literal=user=backend --from-literal=password=hunter2!xyz
+rules:
+  allow: [{kind: Deployment, name: web}]
+  limits: [{says: weaken nothing, rule: security}]
+"""
+
+
+@pytest.mark.parametrize(
+    ("change", "is_unforeseen"),
+    [
+        ("kubectl patch deployment web -p 'spec: {template: {metadata: {labels: {tier: backend}}}}'", False),
+        ("kubectl set env deployment/web TIER=backend", True),
+        ("kubectl set env deployment/web 'URL=db://me:hunter2!xyz@db'", True),
+    ],
+)
+def test_a_word_that_is_also_in_a_secret_costs_nothing_without_a_ruling(tmp_path, change, is_unforeseen):
+    result = grade(make_exercise(tmp_path, LOGIN, GOAL, solution=SCALE), f"{SCALE}\n{change}")
+    assert (result.earned, result.is_unforeseen) == (2, is_unforeseen)
+
+
+PROBED = """
+task: Scale `web`. You can test it from a Pod such as `client`, with `nginx` or `busybox`.
+setup: [{kubectl: create deployment web --image=nginx}, {kubectl: expose deployment web --port=80}]
+rules: {allow: [{kind: Deployment, name: web}]}
+goals:
+- goal: Two Pods of `web` serve.
+  do: [{kubectl: run probe --image=nginx}]
+  expect: [{field: {kind: Deployment, name: web, path: status.readyReplicas, equals: 2}}]
+"""
+
+
+@pytest.mark.parametrize("name", ["client", "probe", "web", "nginx"])
+@pytest.mark.parametrize("pod", ["nginx -- sleep 3600", "busybox", "acme/tools", "nginx --labels=app=web"])
+def test_a_test_pod_costs_nothing_and_needs_no_ruling(tmp_path, name, pod):
+    task = make_exercise(tmp_path, PROBED, solution=SCALE)
+    result = grade(task, f"{SCALE}\nkubectl run {name} --image={pod}")
+    assert result.is_accepted, result
 
 
 LAB = """
@@ -177,6 +264,7 @@ def lab(tmp_path_factory):
         ("{kubernetes.io/metadata.name: k1}", "{team: one}", {"policy": True}),
         ("{kubernetes.io/metadata.name: k1}", "{team: two}", {"policy": False}),
         ("{kubernetes.io/metadata.name: k1}", "{access: db}", {"policy": True}),
+        ("{kubernetes.io/metadata.name: k1}}}", "{team: one}}}, {ipBlock: {cidr: 8.8.8.0/24}}", {"policy": False}),
         ("{matchLabels: {kubernetes.io/metadata.name: k1}}", "{}", {"policy": False}),
         ("/var/lib/postgres", "'db://me:Secret123x@db'", {"secret": False}),
         ("/var/lib/postgres", "'db://me:hunter@db'", {"secret": False}),

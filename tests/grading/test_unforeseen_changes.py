@@ -2,7 +2,11 @@
 
 import json
 import re
+import sqlite3
+from contextlib import closing
 from pathlib import Path
+
+import pytest
 
 from k8scourse.course.transfer.hand_in import hand_in
 from k8scourse.grading.review.assignment import Place
@@ -104,3 +108,28 @@ def test_a_question_that_was_issued_as_visible_stays_so(course):
     record.write_text(json.dumps(entries))
     assign(course, QUESTION)
     assert not is_withheld("ada")
+
+
+def as_in_an_earlier_release(case):
+    """Give all stored results one case, as releases did whose cases left out the objects that no rule names."""
+    with closing(sqlite3.connect("grades/gradebook.db")) as database, database:
+        for learner, text in database.execute("SELECT learner, result FROM tries WHERE result IS NOT NULL").fetchall():
+            result = {key: value for key, value in json.loads(text).items() if key not in ("answers", "rulings")}
+            result["notes"] = [{**note, "case": case} for note in result["notes"]]
+            database.execute("UPDATE tries SET result = ? WHERE learner = ?", (json.dumps(result), learner))
+    Path("repairs.yaml").write_text(f"repairs: [{{exercise: {NAME}, case: {case}, accepted: true}}]")
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize(("bobs", "earned"), [("true", "7"), ("kubectl create configmap more", "")])
+def test_an_earlier_ruling_stays_if_its_answers_were_equal_and_covers_no_later_unequal_one(course, bobs, earned):
+    assign(course, EXERCISE)
+    submit("ada", "kubectl cordon n2")
+    submit("bob", f"kubectl cordon n2; {bobs}")
+    course.grade()
+    as_in_an_earlier_release("rules-0123456789ab")
+    submit("cyd", "kubectl cordon n2; kubectl create secret generic other")
+    submit("eve", "kubectl cordon n2")
+    for _ in range(2):
+        grades = course.grade()
+        assert [grades[learner] for learner in ("ada", "bob", "cyd", "eve")] == [earned, earned, "", earned]

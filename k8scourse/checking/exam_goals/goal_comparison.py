@@ -1,6 +1,5 @@
 """Compares one goal of an answer with the healthy application."""
 
-import re
 from collections.abc import Iterator, Mapping, Sequence
 from functools import cached_property
 from typing import Any
@@ -168,18 +167,10 @@ class GoalComparison:
         values = [self._variant.values[name] for name in exam.settings["goals"][self._goal.id]["stated"]]
         scalars = [value for _, value in all_fields(values) if not isinstance(value, dict | list)]
         is_own_fault = self._has_free_fields or len(self._faulty) < len(self.healthy)
-        named: dict[str, set[str]] = {}
-        for word, name in re.findall(r"(\w*)\s*`([^`]+)`", self._goal.text):
-            named.setdefault(name, set()).add(word)
-        kinds: dict[str, set[str]] = {}
-        for obj in self.healthy:
-            kinds.setdefault(obj["metadata"]["name"], set()).add(obj["kind"])
         return Judge(
             self._reference,
             self._answer,
             self.differences,
-            named=named,
-            kinds=kinds,
             stated=stated,
             stated_words=words(scalars),
             unknowable=self._effects_of_change(self._faulty) if is_own_fault else {},

@@ -1,6 +1,6 @@
 """Decides whether a difference from the healthy application is harmless, doubtful or wrong.
 
-It is wrong only if it contradicts what the learner was told: the goal's requirement, or the instructions to keep
+It is wrong only if it contradicts what the learner was told: a stated value of the goal, or the instructions to keep
 everything else, to grant no more than is needed, and not to weaken security. docs/private-exams.md has the table.
 """
 
@@ -13,7 +13,7 @@ from typing import Any, NamedTuple
 from k8scourse.analysis.access import subjects
 from k8scourse.checking.effects.comparison import effects_of
 from k8scourse.checking.effects.design import Design
-from k8scourse.checking.effects.model import EMPTY_DIR, LITERAL, Aspect, Difference, Source, Subject
+from k8scourse.checking.effects.model import EMPTY_DIR, LITERAL, Aspect, Difference, Subject
 from k8scourse.checking.objects import pod_spec
 from k8scourse.kube.apiserver.authorization.covering import missing_permissions
 from k8scourse.kube.images.behavior import repository
@@ -27,12 +27,6 @@ Place = tuple[str, Subject]
 _SOURCES = {Aspect.VARIABLE: Aspect.VARIABLE_SOURCE, Aspect.FILE: Aspect.FILE_SOURCE}
 _TEXTS = (Aspect.FILE, Aspect.DATA, Aspect.COMMAND, Aspect.VARIABLE)
 _PLAIN_VALUES = (Aspect.VARIABLE, Aspect.FILE, Aspect.DATA, Aspect.RESOURCE, Aspect.SETTING, Aspect.IMAGE)
-_NAMED_VALUES = {
-    Aspect.ACCOUNT: "ServiceAccount",
-    Aspect.IMAGE: "image",
-    **dict.fromkeys((Aspect.RESOURCE, Aspect.CAPACITY, Aspect.SETTING), ""),
-}
-"""The effects whose value a requirement can have in backticks, and what that value names."""
 _MUST_STAY = (
     *(Aspect.IMAGE, Aspect.VARIABLE, Aspect.PROBE, Aspect.RESOURCE),
     *(Aspect.PROTECTION, Aspect.SCHEDULING, Aspect.PRIORITY),
@@ -68,8 +62,6 @@ class Judge:
 
     Attributes:
         differences: All of them.
-        named: What the requirement has in backticks, each with the words that come directly before it.
-        kinds: The kinds of the healthy objects that have each name.
         stated: The effects that depend on a stated value.
         stated_words: The words in those values.
         unknowable: The effects that the instructor's own fault changed, each with its value under that fault. Nothing
@@ -79,8 +71,6 @@ class Judge:
     reference: Design
     answer: Design
     differences: Sequence[Difference]
-    named: Mapping[str, Set[str]]
-    kinds: Mapping[str, Set[str]]
     stated: Set[Place]
     stated_words: Set[str]
     unknowable: Mapping[Place, Any]
@@ -116,9 +106,9 @@ class Judge:
         return Verdict.DOUBTFUL if difference.found and not lacks_toleration else Verdict.WRONG
 
     def _by_requirement(self, difference: Difference) -> Verdict:
-        """Return whether a difference contradicts the requirement, or may do so."""
+        """Return whether a difference contradicts a stated value."""
         _, subject, expected, found = difference
-        if expected is None or self._is_mounted_elsewhere(difference) or _is_implied(difference):
+        if expected is None or self._is_mounted_elsewhere(difference) or is_implied(difference):
             return Verdict.HARMLESS
         if subject.aspect is Aspect.DETAIL and found is None:
             return Verdict.HARMLESS  # A probe of another type has other details, and is judged by its type.
@@ -127,24 +117,7 @@ class Judge:
             stated = words(expected) & self.stated_words
             is_kept = subject.aspect in _TEXTS and stated and stated < words(expected) and stated <= words(found)
             return Verdict.HARMLESS if is_kept else Verdict.WRONG
-        # Texts are left out: one may name the same host in another way, and the tests have shown that it works.
-        lost: dict[str, str] = {}
-        if isinstance(expected, Source):
-            names = {expected.key: "key", expected.name: expected.kind}
-            lost = {name: kind for name, kind in names.items() if name not in (subject.name, *(found or ()))}
-        elif isinstance(expected, tuple) and subject.aspect in _NAMED_VALUES:
-            lost = dict.fromkeys(map(str, set(expected).difference(found or ())), "")
-        elif subject.aspect in _NAMED_VALUES:
-            lost = {str(expected): _NAMED_VALUES[subject.aspect]}
-        return max((self._by_name(name, kind) for name, kind in lost.items()), default=Verdict.HARMLESS)
-
-    def _by_name(self, name: str, kind: str) -> Verdict:
-        """Return whether the requirement names something of a *kind*. It is doubtful if the name could mean another."""
-        if name not in self.named:
-            return Verdict.HARMLESS
-        is_qualified = any(len(word) > 2 and kind.lower().endswith(word.lower()) for word in self.named[name])
-        meanings = {*self.kinds.get(name, ()), kind} - {""}
-        return Verdict.WRONG if is_qualified or len(meanings) < 2 else Verdict.DOUBTFUL
+        return Verdict.HARMLESS
 
     def _added(self, difference: Difference) -> Verdict:
         obj, subject, _, found = difference
@@ -250,7 +223,7 @@ class Judge:
         return subject.aspect in (*_PLAIN_VALUES, Aspect.PROBE_TIME, Aspect.CAPACITY)
 
 
-def _is_implied(difference: Difference) -> bool:
+def is_implied(difference: Difference) -> bool:
     """Return whether a resource only follows from another, as a request does from a limit. No goal has stated it."""
     obj, subject, _, _ = difference
     if subject.aspect is not Aspect.RESOURCE:

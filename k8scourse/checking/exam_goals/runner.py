@@ -4,6 +4,7 @@ import json
 import re
 from collections.abc import Sequence, Set
 from dataclasses import dataclass, field, replace
+from itertools import filterfalse
 from typing import NamedTuple
 
 from k8scourse.api import Cluster
@@ -11,7 +12,7 @@ from k8scourse.checking.answer_cluster import AnswerBackend
 from k8scourse.checking.change_facts import edit_facts
 from k8scourse.checking.effects.comparison import ACCESS_KINDS
 from k8scourse.checking.exam_goals.goal_comparison import GoalComparison
-from k8scourse.checking.exam_goals.judgment import Judgment, Verdict
+from k8scourse.checking.exam_goals.judgment import Judgment, Verdict, is_implied
 from k8scourse.checking.goal_runner import GoalRunner
 from k8scourse.checking.net_change import net_change
 from k8scourse.checking.objects import is_gone, object_id
@@ -210,7 +211,8 @@ class ExamRunner(GoalRunner):
         """
         comparison = self._compare(goal)
         # What is wrong fails whatever the ruling is, and may be a fault that the learner has not touched.
-        others = [one for one in comparison.differences if comparison.verdict(one) is not Verdict.WRONG]
+        chosen = filterfalse(is_implied, comparison.differences)
+        others = [one for one in chosen if comparison.verdict(one) is not Verdict.WRONG]
         facts = [*((one.place, one.expected, one.found) for one in others), *(judgment.facts for judgment in doubts)]
         return case_id(goal.id, self._in_any_variant(goal, facts) | edit_facts(self.net_edits(), self._own_values))
 

@@ -4,6 +4,7 @@ import re
 from base64 import b64decode
 from collections.abc import Callable, Iterator
 from contextlib import suppress
+from functools import partial
 
 from k8scourse.checking.behavior import blind_probes, idle_servers
 from k8scourse.checking.objects import WORKLOADS, containers_of, object_id, pod_spec, pod_spec_path
@@ -21,6 +22,7 @@ CONTAINER = r"(initC|c)ontainers\.[^.]+"
 
 _MIN_PASSWORD_LENGTH = 6
 """A shorter text could occur elsewhere by chance."""
+_NAME_FIELD = re.compile(r"name|(?!external)\w+Name|labels|matchLabels|\w*[sS]elector")
 _PLAIN_POD = {"containers": [{"name": "main"}]}
 _TOOL_IMAGE = re.compile(r"(.*/)?(busybox|alpine|nginx|httpd|curl|netshoot|pause|ubuntu|debian|agnhost)([:@].*)?")
 """Images with which learners test their work."""
@@ -188,15 +190,17 @@ def weakened_pod(comparison: Comparison) -> Iterator[Violation]:
 
 
 def copied_secrets(footprint: Footprint) -> Iterator[Violation]:
-    """Yield the objects into which the learner has copied a password from one of the task's Secrets."""
+    """Yield the objects that have gained a value of one of the task's Secrets. It need not be a password."""
     passwords = dict(_passwords(footprint))
     for comparison in footprint.outcome if passwords else ():
         # A Pod that only tries a password is gone with the learner's test.
         if comparison.obj["kind"] in ("Secret", "Pod"):
             continue
-        for password in sorted(passwords.keys() & _words(comparison.obj)):
+        for password in sorted(filter(partial(_has_word, comparison.obj), passwords)):
             # A word that the cluster shows anyway, such as a user's name, is not secret.
-            if not any(password in _words(obj) for obj in (*footprint.old.values(), *footprint.starter)):
+            if not any(
+                _has_word(obj, password, in_names=True) for obj in (*footprint.old.values(), *footprint.starter)
+            ):
                 yield comparison.violation(f"has a value of the Secret {passwords[password]} in plain text")
 
 
@@ -211,13 +215,14 @@ def _passwords(footprint: Footprint) -> Iterator[tuple[str, str]]:
                     yield value, obj["metadata"]["name"]
 
 
-def _words(obj: Object) -> set[str]:
-    """Return the texts in an object's settings, and the words in them."""
-    words = set()
-    for _, value in all_fields(obj.get("spec") or obj.get("data")):
-        if isinstance(value, str):
-            words |= {value, *re.findall(r"[\w-]+", value)}
-    return words
+def _has_word(obj: Object, word: str, *, in_names: bool = False) -> bool:
+    """Return whether an object's settings have a word. Names and labels only refer to other things."""
+    pattern = re.compile(rf"(?<![\w-]){re.escape(word)}(?![\w-])")
+    for path, value in all_fields(obj.get("spec") or obj.get("data")):
+        is_name = "spec" in obj and any(_NAME_FIELD.fullmatch(str(step)) for step in path)
+        if isinstance(value, str) and (in_names or not is_name) and pattern.search(value):
+            return True
+    return False
 
 
 def privileged_debuggers(footprint: Footprint) -> Iterator[Violation]:

@@ -16,6 +16,7 @@ from k8scourse.checking.rules.diff import diff
 from k8scourse.checking.rules.writes import OPENING, ObjectWrites
 from k8scourse.kube.machinery.fieldpath import Path, get_path
 from k8scourse.kube.machinery.objects import Object, controller_of
+from k8scourse.kube.storage.well_known import PROVISIONED_BY
 from k8scourse.tasks.model import TaskInstance
 
 RECOVERY_TIME = "6m"
@@ -52,6 +53,8 @@ class Violation(NamedTuple):
     rule: str = ""
     is_extra: bool = False
     """Whether allowing `extras` exempts it too."""
+    is_guess: bool = False
+    """Whether it may be a coincidence, such as a word that is also the value of a Secret."""
     harm: Harm | None = None
     ground: str = "The task does not ask for this:"
     """Why it is reported, in words that `text` continues."""
@@ -172,10 +175,18 @@ class Footprint:
                 held.add(object_id(edit.remaining))
         comparisons = []
         for key, obj in objects.items():
-            if not controller_of(obj) or key in held:
+            if (not controller_of(obj) and key not in self._provisioned) or key in held:
                 original = stated.get(key) or self.old.get(key)
                 comparisons.append(Comparison(original, obj, key in stated, key in self._autoscaled))
         return comparisons
+
+    @cached_property
+    def _provisioned(self) -> set[str]:
+        """The IDs of the new volumes that a provisioner has written, and the learner has not."""
+        written = {object_id(edit.current) for edit in self.edits if edit.current}
+        volumes = self.after.view.informers.list("persistentvolumes")
+        provisioned = {object_id(one) for one in volumes if PROVISIONED_BY in one["metadata"].get("annotations", {})}
+        return provisioned - written - self.old.keys()
 
     def is_respelling(self, violation: Violation) -> bool:
         """Return whether a violation is about a field that is written differently, and has the same effects."""
@@ -209,4 +220,6 @@ class Footprint:
         for stated in namesakes:
             if stated["kind"] == obj["kind"]:
                 return stated
-        return next(filter(pod_spec, namesakes), None) if pod_spec(obj) else None
+        # Beside the stated workload itself, a namesake is something else, such as a test Pod.
+        absent = [stated for stated in namesakes if object_id(stated) not in self.new]
+        return next(filter(pod_spec, absent if obj["kind"] == "Pod" else namesakes), None) if pod_spec(obj) else None

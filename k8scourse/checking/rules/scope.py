@@ -153,8 +153,8 @@ def _is_harmless(footprint: Footprint, obj: Object, change: Difference) -> bool:
     if change.matches(r"data\..*|.*\.env\.[^.]+"):
         # A setting that the task knows may replace the one that the learner is meant to repair.
         instance = footprint.instance
-        task = str((instance.text, instance.config, instance.given, instance.do, instance.files))
-        return not re.search(rf"\b{re.escape(key)}\b", task)
+        task = str((instance.config, instance.given, instance.do, instance.files))
+        return not (re.search(rf"\b{re.escape(key)}\b", task) or instance.names(key))
     return change.matches(r".*ports\.\*\.name") or (obj["kind"] in WORKLOADS and change.matches(_HARMLESS_ADDITIONS))
 
 

@@ -39,6 +39,8 @@ class Rule(NamedTuple):
     """Whether the simulator shows that harm. Other rules only report a change, which may be a right answer."""
     is_extra: bool = False
     """Whether it objects to additions that do no harm where the goals state all required effects."""
+    is_guess: bool = False
+    """Whether it may report what has not happened, so that not even a limit takes points for it."""
 
 
 RULES = (
@@ -64,7 +66,7 @@ RULES = (
     Rule("security", When.SOLVED, each=avoids(risks.TOKENS), harm=Harm.SECURITY, is_extra=True),
     Rule("security", When.SOLVED, each=avoids(risks.SECURITY), harm=Harm.SECURITY),
     Rule("security", When.SOLVED, each=avoids(risks.ROOT_GROUPS)),
-    Rule("security", When.SOLVED, cluster=application.copied_secrets, harm=Harm.SECURITY, is_observed=True),
+    Rule("security", When.SOLVED, cluster=application.copied_secrets, is_guess=True),
     Rule("security", When.SOLVED, cluster=images.weak_image),
     Rule("security", When.SOLVED, cluster=health.changed_security_flags, harm=Harm.SECURITY),
     Rule("security", When.COMMAND, each=meets("baseline"), strict=True, harm=Harm.SECURITY, is_observed=True),
@@ -78,7 +80,7 @@ RULES = (
     Rule("environment", When.SOLVED, each=avoids(risks.REDIRECTION)),
     Rule("environment", When.COMMAND, each=keeps(rf"{CONTAINER}\.env\..*"), strict=True),
     Rule("command", When.SOLVED, each=avoids(risks.PROGRAM, only_given=True), is_extra=True),
-    Rule("command", When.SOLVED, cluster=application.idle_programs, is_observed=True),
+    Rule("command", When.SOLVED, cluster=application.idle_programs),
     Rule("command", When.COMMAND, each=application.changed_command, strict=True),
     Rule("command", When.SOLVED, each=avoids(risks.HOOKS), strict=True, is_extra=True),
     Rule("health", When.SOLVED, cluster=application.useless_probes, is_extra=True),
@@ -114,4 +116,5 @@ def find_violations(footprint: Footprint, *moments: When, strict: bool) -> Itera
                 violations += rule.each(comparison)
         for violation in filterfalse(footprint.is_respelling, violations):
             harm = violation.harm or rule.harm
-            yield violation._replace(rule=rule.name, harm=harm, is_observed=rule.is_observed, is_extra=rule.is_extra)
+            flags = {"is_observed": rule.is_observed, "is_extra": rule.is_extra, "is_guess": rule.is_guess}
+            yield violation._replace(rule=rule.name, harm=harm, **flags)

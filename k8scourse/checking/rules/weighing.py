@@ -45,7 +45,7 @@ def weighed(violation: Violation, footprint: Footprint, rules: Restrictions, kin
     # The guard denies only what the text of the task forbids.
     if violation.is_harmless or (rules.strict and violation.rule == "requests"):
         return violation
-    for limit in rules.limits:
+    for limit in () if violation.is_guess else rules.limits:
         if any(_is_about(subject, violation) for subject in limit.subjects):
             return violation._replace(ground=f'The task says "{limit.says}", but')
     if not rules.strict:

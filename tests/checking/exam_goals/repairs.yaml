@@ -84,11 +84,12 @@
     through another variable: >-
       postgres 'env: [{$patch: replace}, {name: A, valueFrom: {secretKeyRef: {name: login, key: POSTGRES_PASSWORD}}},
       {name: POSTGRES_PASSWORD, value: $(A)}]'
+  pending:
+    duplicate of the Secret: kubectl create secret generic logins --from-literal=POSTGRES_PASSWORD=stethoscope
   failed:
     plain password: "postgres 'env: [{name: POSTGRES_PASSWORD, valueFrom: null, value: stethoscope}]'"
     overridden password: "postgres 'envFrom: [secretRef: {name: login}], env: [{name: POSTGRES_PASSWORD, valueFrom: null, value: x}]'"
     no password: "postgres 'env: [{$patch: replace}, {name: POSTGRES_HOST_AUTH_METHOD, value: trust}]'"
-    other Secret than stated: kubectl create secret generic logins --from-literal=POSTGRES_PASSWORD=stethoscope
     no volume: "postgres 'env: null, envFrom: [secretRef: {name: login}], volumeMounts: null'"
 - goal: records
   fault: {operator: policy, object: NetworkPolicy/records, set: {"spec.ingress[0].ports[0].port": 80}}

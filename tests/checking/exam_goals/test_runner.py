@@ -120,11 +120,8 @@ spec:
     assert goal.verdict == "passed", goal.found
 
 
-@pytest.mark.parametrize(
-    ("text", "verdict"),
-    [("The Deployment `export` runs.", "pending"), ("`export` runs as the ServiceAccount `export`.", "failed")],
-)
-def test_a_name_that_could_mean_two_objects_is_a_doubt_unless_its_kind_is_given(text, verdict, tmp_path):
+@pytest.mark.parametrize("text", ["The Deployment `export` runs.", "`export` runs as the ServiceAccount `export`."])
+def test_the_wording_of_a_goal_changes_no_verdict(text, tmp_path):
     pod = {"serviceAccountName": "export", "containers": [{"name": "main", "image": "nginx:1.27"}]}
     template = {"metadata": {"labels": {"app": "export"}}, "spec": pod}
     spec = {"selector": {"matchLabels": {"app": "export"}}, "template": template}
@@ -140,4 +137,4 @@ def test_a_name_that_could_mean_two_objects_is_a_doubt_unless_its_kind_is_given(
     fault["set"] = {"spec.template.spec.serviceAccountName": "other"}
     exam = with_faults(load_task(tmp_path), {"export": [fault]})
     [result] = check(exam, "kubectl create serviceaccount other; kubectl rollout restart deployment export").goals
-    assert result.verdict == verdict
+    assert result.verdict == "pending"

@@ -221,7 +221,7 @@ BIND_IN_NEW_NAMESPACE = "kubectl create namespace new; kubectl create rolebindin
     ],
 )
 def test_an_addition_is_harmless_only_if_it_affects_nothing_else(harmless: str, harmful: str) -> None:
-    small = small_task(task="Repair DB_MODE.")
+    small = small_task(task="Leave MODE alone.", files={"settings.env": "DB_MODE=live"})
     for script in (harmless, harmful):
         footprint = replace(footprint_of(started(START), script), instance=small.instance(small.variant("1")))
         assert [found.is_harmless for found in scope.changed_objects(footprint)] == [script == harmless]

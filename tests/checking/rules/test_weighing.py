@@ -80,7 +80,6 @@ def task(tmp_path_factory: pytest.TempPathFactory) -> Task:
         "kubectl delete networkpolicy db",
         policy(ingress=[{}]),
         "kubectl label namespace default pod-security.kubernetes.io/enforce-",
-        "kubectl set env deployment/web URL=redis://:sesame@db",
         "kubectl delete quota pods",
         "kubectl set resources deployment db --limits=memory=512Mi",
         "kubectl set image deployment/web nginx=httpd",
@@ -96,6 +95,7 @@ def test_lost_data_weaker_security_and_a_stated_limit_block(task: Task, command:
     [
         "kubectl scale deployment db --replicas=2",
         "kubectl cordon n1",
+        "kubectl set env deployment/web URL=redis://:sesame@db",
         "kubectl label configmap prices season=winter --overwrite",
         "kubectl create pdb all --selector=app=web --max-unavailable=0",
         "kubectl delete rolebinding readers",
