@@ -29,7 +29,9 @@ def _rule_case(random: Random) -> Plain:
         "apiGroups": random.choice([[""], [""], [""], ["apps"], ["*"]]),
         "resources": random.choice([["pods"], ["pods"], ["pods/log"], ["deployments", "pods"], ["*"]]),
     }
-    rule |= random.choice([{}, {}, {"resourceNames": ["web"]}])
+    rule |= random.choice(
+        [{}, {}, {}, {"resourceNames": ["web"]}, {"resourceNames": ["web"]}, {"resourceNames": ["*"]}]
+    )
     resource = random.choice(["pods", "pods", "pods/log", "deployments"])
     verb = "get" if "/" in resource else random.choice(["get", "get", "list"])
     return {"rule": rule, "request": _request(verb, resource, random.choice(["web", "db"]))}

@@ -77,7 +77,7 @@ DECISIONS = (
     Decision(
         "exists",
         bool,
-        lambda: [{"owner": _WEB, "objects": objects} for objects in _surroundings()],
+        lambda: [{"owner": owner, "objects": objects} for owner, objects in product([_WEB, _SALE], _surroundings())],
         lambda owner, objects: not _is_garbage({"name": "prices", "owners": [owner]}, objects),
     ),
     Decision("is_garbage", bool, _garbage_cases, _is_garbage, graph=_graph, install=_install),

@@ -23,7 +23,7 @@ def _case(random: Random) -> Plain:
     for _ in range(random.choice([0, 1, 1, 1, 2, 3])):
         labels = random.choice([*SELECTORS, {"app": "blog"}])
         pods.append({"labels": labels, "phase": random.choice(_PHASES), "terminating": random.random() < 0.2})
-    return {"replicas": random.choice([1, 1, 2, 0]), "selector": {"app": "web"}, "pods": pods}
+    return {"replicas": random.choice([1, 1, 2, 0]), "selector": random.choice(SELECTORS), "pods": pods}
 
 
 def _pods_to_add(replicas: int, selector: Plain, pods: list[Plain]) -> int:

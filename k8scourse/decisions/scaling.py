@@ -20,7 +20,7 @@ def _needed(queue: int, target: int) -> int:
 
 def _cases() -> list[Plain]:
     cases = []
-    for queue, target, activation, minimum in product(_QUEUES, _TARGETS, (0, 3), (0, 2)):
+    for queue, target, activation, minimum in product(_QUEUES, _TARGETS, (0, 3, 12), (0, 2)):
         settings = {"target": target, "activation": activation, "minimum": minimum, "maximum": 5}
         cases.append({"queue": queue, "settings": settings})
     return cases

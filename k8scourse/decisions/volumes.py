@@ -7,7 +7,7 @@ from k8scourse.cluster.base import BaseCluster
 from k8scourse.decisions.decision import Decision, DecisionError, Function, Plain, sample
 from k8scourse.kube.component_helpers.storage_classes import class_of
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.kube.storage.matching import best_match, capacity, requested_storage
+from k8scourse.kube.storage.matching import ClaimRefTarget, best_match, capacity, claim_ref_target, requested_storage
 
 _ONCE, _MANY = "ReadWriteOnce", "ReadWriteMany"
 _CLAIM = {"name": "pictures", "class": "ssd", "size": 5, "modes": [_ONCE]}
@@ -29,8 +29,11 @@ def _fitting_cases() -> list[Plain]:
 
 def _choice_case(random: Random) -> Plain:
     volumes = []
+    claims = [None, None, None, "invoices", "pictures"]
     for name, size in zip("abc", random.sample([2, 5, 7, 9], random.randint(0, 3)), strict=False):
-        claim = random.choice([None, None, None, "invoices", "pictures"])
+        claim = random.choice(claims)
+        if claim == _CLAIM["name"]:
+            claims.remove(claim)  # Kubernetes has no rule for several volumes that are reserved for one claim.
         volumes.append(_volume(name, random.choice(["ssd", "ssd", "hdd"]), size, [_ONCE], claim))
     return {"volumes": volumes, "claim": _CLAIM}
 
@@ -55,13 +58,20 @@ def _plain(obj: Object, size: int) -> Plain:
     return {"name": name, "class": class_of(obj), "size": size / _GIB, "modes": modes}
 
 
+def _owner(volume: Object, claim: Object) -> str | None:
+    """Name the volume's claim so that only *claim* itself has the plain name, and not another or an earlier one."""
+    reference = volume["spec"].get("claimRef")
+    if reference is None:
+        return None
+    if claim_ref_target(volume, claim) is ClaimRefTarget.THIS:
+        return reference["name"]
+    return f"{reference.get('namespace')}/{reference.get('name')}"
+
+
 def _install(cluster: BaseCluster, function: Function) -> None:
     def decide(claim: Object, volumes: list[Object]) -> Object | None:
         by_name = {volume["metadata"]["name"]: volume for volume in volumes}
-        offers = []
-        for volume in volumes:
-            owner = volume["spec"].get("claimRef", {}).get("name")
-            offers.append(_plain(volume, capacity(volume).value()) | {"claim": owner})
+        offers = [_plain(volume, capacity(volume).value()) | {"claim": _owner(volume, claim)} for volume in volumes]
         name = function(offers, _plain(claim, requested_storage(claim).value()))
         if name is not None and name not in by_name:
             raise DecisionError(f"`choose_volume` returned `{name!r}`, but no volume has that name.")

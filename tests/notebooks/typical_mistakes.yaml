@@ -4,6 +4,7 @@ matches:
 pods_to_add:
   A Pending Pod does not count.: ['("Succeeded", "Failed")', '("Succeeded", "Failed", "Pending")']
   A terminating Pod still counts.: ['pod["terminating"] or ', ""]
+  One matching label is enough.: ['matches(selector, pod["labels"])', 'selector.items() & pod["labels"].items()']
   There are never too many Pods.: [replicas - active, "max(0, replicas - active)"]
 checksum:
   The values are enough.: ["json.dumps(settings, sort_keys=True)", '"".join(sorted(settings.values()))']
@@ -34,12 +35,14 @@ accepts:
   Every policy applies to every Pod.: ['selects(policy["podSelector"], server)', "True"]
 covers:
   resourceNames do not matter.: ['return "resourceNames" not in rule or', return True or]
+  A star is a wildcard in resourceNames.: ['or request["name"] in', 'or "*" in rule["resourceNames"] or request["name"] in']
   A rule for pods includes their logs.: ["request[key] not in", 'request[key].split("/")[0] not in']
 is_allowed:
   A RoleBinding applies everywhere.: ['binding["namespace"] not in (None, request["namespace"])', "False"]
   A group is like a user of that name.: ['(subject["kind"], subject["name"]) in names', 'subject["name"] in dict(names).values()']
 exists:
   A name identifies an owner.: ['obj["uid"] == owner["uid"]', 'obj["name"] == owner["name"]']
+  The first object decides.: [in objects), 'in objects[:1])']
 is_garbage:
   An object without owners is garbage.: [return False, return True]
   One lost owner is enough.: [not any(, not all(]
@@ -48,6 +51,7 @@ needed:
 workers:
   The threshold itself activates.: ["<= settings", "< settings"]
   The threshold also applies above the minimum.: ['settings["minimum"] == 0 and ', ""]
+  Below the threshold, the minimum is enough.: ["needed(queue, settings[\"target\"])", 'needed(queue, settings["target"]) * (queue > settings["activation"])']
 is_up_to_date:
   The longer log wins.: ['(theirs["term"], theirs["index"]) >= (mine["term"], mine["index"])', 'theirs["index"] >= mine["index"]']
   The later term is enough.: ['(theirs["term"], theirs["index"]) >= (mine["term"], mine["index"])', 'theirs["term"] >= mine["term"]']
