@@ -48,6 +48,7 @@ class EventSourcedSession:
         session: The present state. It is replaced whenever the log is replayed.
         notices: Messages about the saved work that the user has not dismissed yet.
         edits: Saves what is typed in a page's editor.
+        unrestored: The files that the last `undo` left as they were, because the user had typed in them since.
     """
 
     def __init__(self, start: Callable[[list[Action]], Session], action_log: ActionLog) -> None:
@@ -55,6 +56,7 @@ class EventSourcedSession:
         self.action_log = action_log
         self.notices: list[str] = []
         self.edits = EditReceiver(self)
+        self.unrestored: list[str] = []
         self._snapshots = Snapshots()
         self._replay()
         if action_log.damaged and action_log.damaged != action_log.settings.get("damaged"):
@@ -148,8 +150,11 @@ class EventSourcedSession:
             Whether there was anything to take back.
         """
         self.sync()
+        self.unrestored = []
         if self.session.changes:
-            self._take_back(self.session.changes[-1], len(self.session.actions))
+            step = self.session.changes[-1]
+            self._take_back(step, len(self.session.actions))
+            self._back_up_unrestored(step)
         elif self.action_log.earlier:
             self._resume()
         else:
@@ -179,6 +184,15 @@ class EventSourcedSession:
         typed = typed_in_terminal(self.session, step.start)
         self._change(*undo_records(self.session, step, end))
         self._keep(typed)
+
+    def _back_up_unrestored(self, step: Step) -> None:
+        """Save the text that an undone command has overwritten, if typing has kept it from coming back."""
+        present = self.session.files.texts()
+        for path, text in step.replaced_texts.items():
+            if present.get(path, text) != text:
+                self.unrestored.append(path)
+                backup = self.edits.back_up(path, text)
+                self.notices.append(f"{path} keeps what you have typed since. Its earlier text is in {backup}.")
 
     def _keep(self, typed: dict[str, str]) -> None:
         """Save typed text again if its command is gone, or has had another effect in the changed log."""

@@ -26,7 +26,7 @@ class TrackedFiles:
 
     Attributes:
         version: Increases with every change.
-        recent: The absolute paths that have changed since the caller last cleared it.
+        recent: What each absolute path had before it changed, since the caller last cleared this.
     """
 
     def __init__(self, workspace: Workspace, given: Iterable[str] = ()) -> None:
@@ -34,7 +34,7 @@ class TrackedFiles:
         self._given = list(given)
         self._originals: dict[str, _Entry] = {}
         self.version = 0
-        self.recent: set[str] = set()
+        self.recent: dict[str, _Entry] = {}
 
     @contextmanager
     def tracking(self) -> Iterator[None]:
@@ -70,6 +70,15 @@ class TrackedFiles:
     def recent_texts(self) -> dict[str, str]:
         """Return the part of `texts` that is in `recent`."""
         return {path: text for path, text in self.texts().items() if self._workspace.absolute(path) in self.recent}
+
+    def replaced_texts(self) -> dict[str, str]:
+        """Return the text that the files in `recent` had before, by relative path. Empty files are left out."""
+        root = self._workspace.absolute(".")
+        texts = {}
+        for path, entry in self.recent.items():
+            if isinstance(entry, bytes) and 0 < len(entry) <= MAX_TEXT_SIZE and entry != self._read(path):
+                texts[posixpath.relpath(path, root)] = entry.decode(errors="replace")
+        return texts
 
     def original(self, path: str) -> str | None:
         """Return the text that a file had at the start, or None if it did not exist."""
@@ -114,7 +123,8 @@ class TrackedFiles:
 
     def _remember(self, path: str) -> None:
         self.version += 1
-        self.recent.add(path)
+        if path not in self.recent:
+            self.recent[path] = self._read(path)
         if path not in self._originals:
             self._originals[path] = self._read(path)
 

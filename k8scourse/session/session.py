@@ -4,7 +4,7 @@ import posixpath
 import shlex
 from collections.abc import Iterable, Sequence
 from copy import copy
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import timedelta
 from enum import Enum
 from typing import TYPE_CHECKING, ClassVar, NamedTuple, Self
@@ -53,12 +53,14 @@ class Step:
         end: The index after its last action.
         title: A description, such as the command line.
         typed_files: The files that received the text that was typed for it, as with `vi` or a here-document.
+        replaced_texts: The earlier text of the files that it has overwritten or removed.
     """
 
     start: int
     end: int
     title: str
     typed_files: tuple[str, ...] = ()
+    replaced_texts: dict[str, str] = field(default_factory=dict)
 
 
 class Snapshot(NamedTuple):
@@ -170,6 +172,7 @@ class Session:
             if self.terminal.idle:
                 self._command = None
                 self._last_command = command
+                command.replaced_texts = self.files.replaced_texts()
                 self._notice_typing(command)
                 if self.terminal.exit_code == 0:
                     self.successful_lines += [one.text for one in self.actions[command.start :] if one.kind == "line"]
@@ -374,7 +377,7 @@ class Session:
 
     def _write(self, action: Action) -> str:
         workspace = self.workspace
-        changed_by_command = set(self.files.recent)
+        changed_by_command = dict(self.files.recent)
         try:
             workspace.makedirs(workspace.parent(action.target))
             workspace.write_text(action.target, action.text)

@@ -321,7 +321,8 @@ class BaseWorkbench(CourseWidget):
         self.end_preview()
         title = self.model.undo_title
         if self.model.undo():
-            self.model.session.print(note(f"Undone: {title}"))
+            exception = f", except in {', '.join(self.model.unrestored)}" if self.model.unrestored else ""
+            self.model.session.print(note(f"Undone{exception}: {title}"))
 
     def _redo(self, _message: Empty) -> None:
         self.end_preview()

@@ -127,6 +127,21 @@ def test_text_outlasts_the_command_that_made_its_folder(tmp_path: Path, way: str
         assert model.session.files.texts() == {"app/notes": "mine\n"}
 
 
+@pytest.mark.parametrize("way", WAYS)
+@pytest.mark.parametrize("command", ["kubectl get pod none -o yaml > a.yaml", "rm a.yaml", "sed -i s/m/x/ a.yaml"])
+def test_typing_after_an_overwriting_command_does_not_lose_the_earlier_text(tmp_path, way, command):
+    model = opened(tmp_path)
+    type_text(model, way, "a.yaml", "mine\n")
+    model.run(command)
+    assert model.undo() and model.session.files.texts() == {"a.yaml": "mine\n"} and not model.notices
+    assert model.redo()
+    type_text(model, way, "a.yaml", "later\n")
+    model = opened(tmp_path)
+    assert model.undo()
+    assert model.notices == ["a.yaml keeps what you have typed since. Its earlier text is in a.yaml.bak."]
+    assert opened(tmp_path).session.files.texts() == {"a.yaml": "later\n", "a.yaml.bak": "mine\n"}
+
+
 def test_a_command_that_changes_something_ends_redo(tmp_path: Path) -> None:
     model = opened(tmp_path)
     model.run("kubectl create configmap a")

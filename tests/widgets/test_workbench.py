@@ -309,6 +309,13 @@ def test_a_command_opens_the_kind_of_editor_that_it_asks_for(command: str, is_vi
     assert view.send("act", action=["cancel"])["terminal"]["edit"] is None
 
 
+def test_undo_names_a_file_that_it_has_not_restored():
+    view = open_terminal()
+    view.run("echo new > a.txt")
+    view.send("act", action=["write", "a.txt", "typed"])
+    assert "Undone, except in a.txt: echo new > a.txt" in view.send("undo")["screen"]["text"]
+
+
 def test_undo_names_what_it_takes_back_and_is_silent_if_there_is_nothing() -> None:
     view = open_terminal()
     assert "screen" not in view.send("undo")
