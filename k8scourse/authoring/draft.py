@@ -8,11 +8,13 @@ from collections.abc import Mapping, Sequence
 from contextlib import suppress
 from copy import deepcopy
 from dataclasses import replace
+from itertools import combinations
 from pathlib import Path
 from typing import Any, NamedTuple
 
 import yaml
 
+from k8scourse.authoring.check_writer import checks_text, function_name
 from k8scourse.authoring.goal_proposals import GoalProposal, Proposals, propose_goals
 from k8scourse.authoring.outcomes import Expectation, OutcomeFinder
 from k8scourse.authoring.own_images import declare_images
@@ -43,6 +45,7 @@ _WAIT = "2m"
 _WAIT_FOR_JOBS = "10m"
 _LATER = ("45s", "20m")
 _LIST_COMMAND = "kubectl get pods -A"
+_MAX_GOALS = 4
 _MAX_FLOW_LENGTH = 150
 _MAX_ROUNDS = 10
 """Feedback lists only a few broken rules at a time, so collecting all exemptions can take several rounds."""
@@ -72,9 +75,10 @@ class StartError(DraftError):
 
 
 class Draft(NamedTuple):
-    """The text of an exercise.yaml, a sentence for each thing that its goals do not test, and the files in it."""
+    """An exercise.yaml and its checks.py, a sentence for each thing that the goals do not test, and the files in it."""
 
     text: str
+    checks: str
     untested: Sequence[str]
     files: Sequence[str]
 
@@ -147,11 +151,14 @@ def complete_draft(start: Mapping[str, Any], solution: str, named: Mapping[str, 
         raise DraftError(f"the solution cannot be read: {error}") from error
     except BrokenTaskError as error:
         raise StartError(f"the starting objects cannot be created: {str(error).split(': ', 2)[-1]}") from error
+    checks = checks_text({goal["id"]: goal.pop("expect") for goal in raw["goals"]})
+    for goal in raw["goals"]:
+        goal["check"] = function_name(goal["id"])
     comment = "".join(f"# Not tested: {' '.join(sentence.split())}\n" for sentence in untested)
     # An export has thousands of lines, which would bury what the teacher edits.
     last = _dump({"cluster": raw.pop("cluster")}) if "export" in raw["cluster"] else ""
     content = escape_variables(_dump({**raw, "solution": solution.rstrip() + "\n"}))
-    return Draft(comment + content + _SOLUTION_HELP + escape_variables(last), untested, list(files))
+    return Draft(comment + content + _SOLUTION_HELP + escape_variables(last), checks, untested, list(files))
 
 
 def _nodes(given: Sequence[Object]) -> int | list[dict[str, Any]]:
@@ -334,19 +341,56 @@ def _add_goals(raw: dict[str, Any], solution: str, proposals: Proposals) -> list
         index = max(reversed(range(len(required))), key=lambda one: _subject(required[one]) == _subject(goal))
         other = required[index]
         required[index] = other._replace(text=f"{other.text} {goal.text}", expect=[*other.expect, *goal.expect])
-    raw["goals"] = _as_goals(required)
+    raw["goals"] = _as_goals(_few(required))
     if required[0].name == "outcome":
-        raw["goals"][0]["points"] = max(len(required) - 1, 1)
+        raw["goals"][0]["points"] = max(sum(goal["points"] for goal in raw["goals"][1:]), 1)
     return untested
+
+
+def _few(goals: Sequence[GoalProposal]) -> list[GoalProposal]:
+    """Join the most closely related settings, until few goals are left. An outcome stays a goal of its own."""
+    goals = list(goals)
+
+    def distance(pair: tuple[GoalProposal, GoalProposal]) -> tuple[bool, bool, int]:
+        first, second = pair
+        is_other_topic = _topic(first.name) != _topic(second.name)
+        return is_other_topic, _subject(first) != _subject(second), len(first.text + second.text)
+
+    while len(goals) > _MAX_GOALS:
+        settings = [goal for goal in goals if goal.name not in ("outcome", *_BOUNDED_KINDS)]
+        first, second = min(combinations(settings, 2), key=distance)
+        feedback = first.feedback if first.feedback == second.feedback else ""
+        name = _joined_name(first.name, second.name)
+        goals[goals.index(first)] = GoalProposal(
+            name, _joined_text(first.text, second.text), [*first.expect, *second.expect], feedback
+        )
+        goals.remove(second)
+    return goals
+
+
+def _joined_name(first: str, second: str) -> str:
+    shared = [word for word in first.split("-") if word in second.split("-")]
+    return "-".join(shared if _topic(first) == _topic(second) else dict.fromkeys([*shared, "settings"]))
+
+
+def _topic(name: str) -> str:
+    return name.rpartition("-")[2]
+
+
+def _joined_text(first: str, second: str) -> str:
+    place = second.partition(", ")[0]
+    is_same_place = place.startswith("In ") and first.startswith(f"{place}, ") and ". In " not in first
+    return f"{first} Also{second.removeprefix(place)}" if is_same_place else f"{first} {second}"
 
 
 def _as_goals(goals: Sequence[GoalProposal]) -> list[dict[str, Any]]:
     entries: list[dict[str, Any]] = []
     for goal in goals:
-        name = re.sub("[^a-z0-9.]+", "-", goal.name)
+        name = re.sub("[^a-z0-9]+", "-", goal.name)
         name += f"-{len(entries) + 1}" if any(entry["id"] == name for entry in entries) else ""
+        name = name if name[0].isalpha() else f"goal-{name}"
         feedback = {"feedback": goal.feedback} if goal.feedback else {}
-        entries.append({"id": name, "points": 1, "goal": goal.text, **feedback, "expect": list(goal.expect)})
+        entries.append({"id": name, "points": goal.points, "goal": goal.text, **feedback, "expect": list(goal.expect)})
     return entries
 
 

@@ -68,6 +68,7 @@ _ORDER = {
     "ScaledObject": 3,
 }
 _WITH_OUTCOME = ("Service", "Ingress", "PersistentVolumeClaim")
+_SERVICE_DEFAULTS = (Fact("setting", "spec.type"), Fact("enabled", "cluster_ip"))
 _EXHAUSTIVE = ("port", "route")
 """One more of these would expose more than the solution does."""
 
@@ -79,6 +80,7 @@ class GoalProposal(NamedTuple):
     text: str
     expect: Sequence[Expectation]
     feedback: str = ""
+    points: int = 1
 
 
 class Proposals(NamedTuple):
@@ -135,11 +137,17 @@ def propose_goals(
         elif (intent := Intent(obj, old.get(key), *designs, solution, edited.get(key, ()))).facts or key in edited:
             intents.append(intent)
     achieved, settings, gaps = _goals_of(intents, finder)
-    outcomes = [*achieved, *outcomes, *_access_outcomes(access_kinds, before, after)]
+    outcomes = [*achieved, *outcomes]
+    access = list(_access_outcomes(access_kinds, before, after))
+    if not outcomes:
+        outcomes, access = access, []
+    bounds = [GoalProposal(next(iter(one.expect[-1])), one.text, one.expect, points=2) for one in access]
     if any(pod_spec(new[key]) for key in edited if key in new and key not in old):
         gaps.append("The names of containers, volumes and ports, unless a goal states them.")
     starting = _starting_effects(intents)
-    return Proposals(_joined(outcomes), [*settings, *cleanups], starting, list(dict.fromkeys([*untested, *gaps])))
+    return Proposals(
+        _joined(outcomes), [*bounds, *settings, *cleanups], starting, list(dict.fromkeys([*untested, *gaps]))
+    )
 
 
 def _goals_of(
@@ -153,11 +161,15 @@ def _goals_of(
     found = [list(finder.outcomes(intent, has_service=_reference(intent.obj) in served)) for intent in intents]
     pages = _whole_pages([outcome for own in found for outcome in own])
     data = {f"{_reference(one.obj)}/{fact.name}" for one in intents for fact in one.facts if fact.aspect == "data"}
+    requests = [step["responds"] for own in found for outcome in own for step in outcome.expect if "responds" in step]
+    responding = {name for request in requests for name in request["workloads"]}
     for intent, own in zip(intents, found, strict=True):
         shown = {fact for outcome in own for fact in outcome.shown}
         shown.update(fact for page in pages for fact in echoing_commands(intent, page))
         # The goal about a ConfigMap or a Secret already has the value.
         shown.update(fact._replace(aspect="variable") for fact, value in intent.facts.items() if str(value) in data)
+        if intent.old is None and _reference(intent.obj) in responding:  # A response shows that its program runs.
+            shown.update(fact for fact, value in intent.facts.items() if (fact.aspect, value) == ("command", ""))
         facts = {fact: value for fact, value in intent.facts.items() if fact not in shown}
         goals += _effect_goals(intent, facts)
         untested += [*_untested_outcomes(intent, own), *_gaps(intent)]
@@ -229,7 +241,9 @@ def _effect_goals(intent: Intent, facts: Facts) -> Iterator[GoalProposal]:
         yield _goal(obj, "", "exists", {"exists": address_of(obj)})
     topics: dict[str, Facts] = {}
     for fact, value in facts.items():
-        topics.setdefault(_topic(fact) if pod_spec(obj) else "", {})[fact] = value
+        if fact not in _SERVICE_DEFAULTS or not intent.is_unmentioned_default(fact):
+            topics.setdefault(_topic(fact) if pod_spec(obj) else "", {})[fact] = value
+    topics = {topic: own for topic, own in topics.items() if not all(map(intent.is_unmentioned_default, own))}
     # `no_other` would refuse the ports that the outcome tests.
     is_complete = all(fact in facts for fact in intent.facts if fact.aspect in _EXHAUSTIVE)
     for topic in sorted(topics, key=lambda topic: topic != "image"):
@@ -354,7 +368,12 @@ def _access_outcomes(kinds: set[str], before: Cluster, after: Cluster) -> Iterat
         namespaces = [obj["metadata"]["labels"] for obj in after.list("namespaces")]
         required, permitted = (_with_namespaces(specs, namespaces, is_widest=flag) for flag in (False, True))
         expect = {"connections": {"required": required, "permitted": permitted}}
-        yield ProposedOutcome(describe_policies(specs), [expect])
+        # Without its namespace, no connection is too many.
+        given = {obj["metadata"]["name"] for obj in before.list("namespaces")}
+        new = sorted({spec["namespace"] for spec in specs} - given)
+        yield ProposedOutcome(
+            describe_policies(specs), [*({"exists": {"kind": "Namespace", "name": name}} for name in new), expect]
+        )
     if kinds & set(RBAC_KINDS):
         granted = _grants(after)
         subjects = {grant["subject"] for grant in granted}

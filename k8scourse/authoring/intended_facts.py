@@ -110,6 +110,15 @@ class Intent:
         given = {fact.container for fact in self.old_facts}
         return {fact: value for fact, value in changed.items() if fact.container in given}
 
+    def is_unmentioned_default(self, fact: Fact) -> bool:
+        """Return whether a fact of a new object is only what the cluster does unless it is told otherwise."""
+        if self.old:
+            return False
+        if fact.aspect == "enabled":
+            return self.all_facts.get(fact) is True
+        is_chosen = any(fact in facts for facts in self._influence.values())
+        return fact.aspect == "setting" and bool(_DEFINING.fullmatch(fact.name)) and not is_chosen
+
     def backends_of(self, service: str) -> list[str]:
         """Return the workloads behind a Service in the object's namespace."""
         obj = self._after.informers.get("services", service, self.obj["metadata"]["namespace"])
@@ -169,6 +178,8 @@ class Intent:
                 return self._is_intended_metadata(fact, is_chosen)
             case "capacity" if self._is_said_elsewhere(fact):
                 return False
+            case "protection" if "NetworkPolicy" in fact.name and not self.old:
+                return False  # The goal about connections tests it.
             case "protection" | "capacity":
                 return is_chosen or value is None
             case "resource":

@@ -145,6 +145,10 @@ class OutcomeFinder:
         host = ".".join([address["name"], *([address["namespace"]] if "namespace" in address else [])])
         is_headless = intent.all_facts.get(Fact("enabled", "cluster_ip")) is False
         selection = {"effects": {**address, "has": {"backends": workloads}}}
+        # A NetworkPolicy may keep the test's client away from a Service that works.
+        is_unreachable = is_headless or bool(
+            self._after.list("networkpolicies", namespace=obj["metadata"]["namespace"])
+        )
         for port in obj["spec"].get("ports", ()) if workloads and not is_headless else ():
             schemes = ("http", "tcp") if port["protocol"] == "TCP" else (port["protocol"].lower(),)
             urls = (f"{scheme}://{host}:{port['port']}" for scheme in schemes)
@@ -157,7 +161,8 @@ class OutcomeFinder:
                 text = f"A request to the {title(address)} on port {port['port']} reaches {_titles(workloads)}"
                 text += f", and {_result(argument)}." if "status" in argument else "."
                 yield ProposedOutcome(text, [{"responds": argument}, selection], shown)
-        if workloads and is_headless:
+                is_unreachable = False
+        if workloads and is_unreachable:
             yield ProposedOutcome(
                 f"The {title(address)} finds the Pods of {_titles(workloads)}.", [selection], [Fact("backends")]
             )

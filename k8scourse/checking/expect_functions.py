@@ -218,6 +218,7 @@ def _sentence(failure: Failure) -> str:
 
 
 def python_name(name: str) -> str:
+    """Return how Python spells the name of a keyword or of one of its arguments."""
     return f"{name}_" if iskeyword(name) else name.replace(".", "_")
 
 
@@ -309,13 +310,10 @@ def example_call(word: str) -> str:
     if _needs_response(word):
         arguments.append("of=cluster.kubectl(...)" if record.checks_response else "of={...}")
     if isinstance(example, dict):
-        arguments += keyword_arguments({name: value for name, value in example.items() if name != _RESPONSE})
+        arguments += [
+            f"{python_name(name)}={python_literal(value)}" for name, value in example.items() if name != _RESPONSE
+        ]
     return f"expect.{python_name(word)}({', '.join(arguments)})"
-
-
-def keyword_arguments(argument: Mapping[str, Any]) -> list[str]:
-    """Return the source of the arguments that stand for the mapping of an expectation."""
-    return [f"{python_name(name)}={python_literal(value)}" for name, value in argument.items()]
 
 
 def python_literal(value: Any) -> str:

@@ -19,7 +19,6 @@ from k8scourse.checking.objects import object_id
 from k8scourse.checking.passed_tests import PassedTests
 from k8scourse.checking.phases import first_load
 from k8scourse.checking.python_checks import UndecidedCheckError
-from k8scourse.checking.repairs import is_about_settings
 from k8scourse.checking.result import AnswerProblem, GoalResult
 from k8scourse.checking.rules.footprint import Violation
 from k8scourse.checking.rules.writes import ObjectWrites
@@ -29,13 +28,14 @@ from k8scourse.checking.starting_state import (
     option_failures,
     run_steps,
 )
+from k8scourse.checking.stated_expectations import is_about_settings, stated_expectations, tests_only_settings
 from k8scourse.checking.undecided import OwnAssumptions, undecided_problem
 from k8scourse.checking.work import Effort, Work
 from k8scourse.kube.kubelet.queries import AssumedPart
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.scenario.comparisons import is_same_value
-from k8scourse.scenario.findings import FieldValue
-from k8scourse.scenario.model import show_path
+from k8scourse.scenario.findings import FailedAssertion, FailedExpectation, FieldValue
+from k8scourse.scenario.model import LocatedValue, show_path
 from k8scourse.scenario.outcome import Failure
 from k8scourse.simulation.engine import StepLimitError, gc_paused
 from k8scourse.tasks.model import Goal, Task, TaskInstance
@@ -188,7 +188,7 @@ class GoalRunner:
             return None
         # A handout lacks the hidden goals, and its Check must agree with the grader.
         stated = [goal for goal in self.instance.goals if not goal.do and goal.id not in self.instance.hidden_goals]
-        for expectation in (one for goal in stated for one in goal.expect if is_about_settings(one)):
+        for expectation in (one for goal in stated for one in stated_expectations(goal) if is_about_settings(one)):
             for failure in run_steps(self.task, self.instance, self.final_state, do=(), expect=[expectation]):
                 if _is_about(failure.found, part):
                     return failure
@@ -200,7 +200,7 @@ class GoalRunner:
 
     def assumption_behind(self, goal: Goal, end: Cluster, failure: Failure | None) -> AssumedPart | None:
         """Return the learner's assumed image or program on which the result of a test rests, or None."""
-        if all(map(is_about_settings, goal.expect)) and not (goal.do or goal.check):
+        if tests_only_settings(goal):
             return None
         if failure is not None and _is_wrong_setting(goal, failure):
             return None
@@ -278,6 +278,10 @@ def _doubt_about(found: object) -> str:
 
 def _is_wrong_setting(goal: Goal, failure: Failure) -> bool:
     """Return whether a test has failed on a setting, which stays wrong whatever a container does."""
+    if goal.check and isinstance(failure.found, FailedAssertion):
+        return tests_only_settings(goal)
+    if goal.check and isinstance(expected := failure.expected, FailedExpectation):
+        return is_about_settings(LocatedValue({expected.word: expected.argument}, ()))
     return any(failure.place == show_path(one.path) for one in goal.expect if is_about_settings(one))
 
 

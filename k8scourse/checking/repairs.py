@@ -14,11 +14,11 @@ from k8scourse.checking.answer_cluster import AnswerBackend
 from k8scourse.checking.answer_log import actions_for, parse_answer
 from k8scourse.checking.answers import AnswerParseError
 from k8scourse.checking.starting_state import run_steps, starting_state
+from k8scourse.checking.stated_expectations import is_about_settings, stated_expectations
 from k8scourse.checking.task_session import TaskSession
 from k8scourse.kube.kubelet.observations import settings_of, workload_of
 from k8scourse.kube.kubelet.runtime import all_containers
 from k8scourse.kube.machinery.objects import Object
-from k8scourse.scenario.keywords import applies, keyword_of
 from k8scourse.scenario.model import LocatedValue
 from k8scourse.simulation.engine import StepLimitError
 from k8scourse.tasks.answer_cells import as_answers
@@ -27,11 +27,6 @@ from k8scourse.tasks.model import Task, TaskInstance
 _SETTLING_TIME = "2m"
 _CONTAINER_WORDS = re.compile(r"(?i)container|image|command|variable|file|volume|probe|memory|protection|security")
 """What an expectation mentions if it is about a setting that can repair a program, unlike the number of replicas."""
-
-
-def is_about_settings(expectation: LocatedValue) -> bool:
-    """Return whether an expectation looks only at what was configured, and not at what runs."""
-    return applies(keyword_of(expectation.value).is_about_settings, expectation.value)
 
 
 def vouches_for(task: Task, instance: TaskInstance, backend: AnswerBackend, pod: Object, container: Object) -> bool:
@@ -50,7 +45,7 @@ def _demanded_changes(task: Task, instance: TaskInstance, workload: str) -> Iter
     """Yield the expectations about the containers of a workload that are not met at the start."""
     start = starting_state(task, instance)
     for goal in instance.goals:
-        for expectation in () if goal.do else filter(is_about_settings, goal.expect):
+        for expectation in () if goal.do else filter(is_about_settings, stated_expectations(goal)):
             text = json.dumps(expectation.value)
             is_relevant = json.dumps(workload) in text and _CONTAINER_WORDS.search(text)
             if is_relevant and run_steps(task, instance, start, do=(), expect=[expectation]):

@@ -19,6 +19,7 @@ from k8scourse.api import Cluster
 from k8scourse.checking.answer_cluster import AnswerBackend
 from k8scourse.checking.repairs import vouches_for
 from k8scourse.checking.result import AnswerProblem
+from k8scourse.checking.stated_expectations import stated_expectations
 from k8scourse.checking.task_session import Checkpoint
 from k8scourse.kube.component_helpers.pod_status import is_terminating
 from k8scourse.kube.images.behavior import repository
@@ -124,7 +125,7 @@ class OwnAssumptions:
     @cached_property
     def _stated_images(self) -> frozenset[str]:
         """The images in `effects` expectations, where one without a tag stands for all its tags."""
-        steps = [step.value for goal in self._checkpoint.footprint.instance.goals for step in goal.expect]
+        steps = [step.value for goal in self._checkpoint.footprint.instance.goals for step in stated_expectations(goal)]
         return frozenset(short_name(step["effects"]["has"].get("image", "")) for step in steps if "effects" in step)
 
     @cached_property

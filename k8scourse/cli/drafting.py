@@ -10,6 +10,7 @@ __lazy_modules__ = [
     "k8scourse.authoring.export_start",
     "k8scourse.kube.shell.filesystem",
     "k8scourse.tasks.exams.private",
+    "k8scourse.tasks.model",
 ]
 
 import argparse
@@ -36,6 +37,7 @@ from k8scourse.kube.addons.addon import names as addon_names
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.kube.shell.filesystem import printable
 from k8scourse.tasks.exams.private import FAULTS_FILE, PrivateExam
+from k8scourse.tasks.model import CHECKS_FILE
 
 
 def add_parsers(verbs: SubParsers) -> None:
@@ -61,8 +63,8 @@ def add_parsers(verbs: SubParsers) -> None:
 
 def _draft(args: argparse.Namespace, out: TextIO) -> int:
     path = args.folder / EXERCISE_FILE
-    if path.exists():
-        raise OutputConflictError(path, "already exists")
+    for existing in filter(Path.exists, (path, args.folder / CHECKS_FILE)):
+        raise OutputConflictError(existing, "already exists")
     is_script = args.solution.suffix not in MANIFEST_SUFFIXES
     if not is_script:
         read_manifest(args.solution)
@@ -100,10 +102,11 @@ def _draft(args: argparse.Namespace, out: TextIO) -> int:
         )
         return 2
     args.folder.mkdir(parents=True, exist_ok=True)
-    with atomic_write(path) as file:
-        file.write(draft.text)
+    for name, text in ((CHECKS_FILE, draft.checks), (EXERCISE_FILE, draft.text)):
+        with atomic_write(args.folder / name) as file:
+            file.write(text)
     task = load_task(args.folder)
-    print(f"Wrote {path}, with these goals:", file=out)
+    print(f"Wrote {EXERCISE_FILE} and {CHECKS_FILE} in {args.folder}, with these goals:", file=out)
     for goal in task.instance(task.variant("1")).goals:
         print(f"  - {goal.text} ({pluralize(goal.points, 'point')})", file=out)
     if draft.files:
@@ -114,7 +117,10 @@ def _draft(args: argparse.Namespace, out: TextIO) -> int:
         print(*(printable(f"  - {line}") for line in disclosures(exported.objects)), sep="\n", file=out)
     if draft.untested:
         print("Not tested:", *(f"  - {sentence}" for sentence in draft.untested), sep="\n", file=out)
-    print(f"Replace each TODO, reword the goals, and run `k8scourse task check {args.folder}`.", file=out)
+    print(
+        f"Replace each TODO, reword the goals, edit their checks, and run `k8scourse task check {args.folder}`.",
+        file=out,
+    )
     return 0
 
 

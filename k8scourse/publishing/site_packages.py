@@ -161,7 +161,9 @@ def with_byte_code(wheels: Iterable[Wheel], node: str, lite: Path, cache: Path) 
 
 
 def _is_read_as_text(path: str) -> bool:
-    """Return whether a module is part of IPython's profile, or of the source in a program's image."""
+    """Return whether a module is part of IPython's profile, of the source in a program's image, or of an exercise."""
+    if path.startswith("k8scourse/content/data/exercises/"):
+        return True
     return path.endswith("_config.py") or path.startswith(("k8scourse/shop/photo_shop/", "k8scourse/shop/programs/"))
 
 

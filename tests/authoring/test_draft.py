@@ -8,6 +8,7 @@ import shutil
 import subprocess
 import sys
 import zipfile
+from dataclasses import replace
 from pathlib import Path
 
 import pytest
@@ -24,9 +25,13 @@ pytestmark = pytest.mark.slow
 
 TUTORIAL = (Path(__file__).parents[2] / "docs" / "first-exercise.md").read_text("utf-8")
 BLOCKS = re.findall(r"```\w+\n(.*?)```", TUTORIAL, re.DOTALL)
-START, SCRIPT, DRAFT, GOALS, TASK, WRONG, VARIABLES = BLOCKS[1:8]
-CHECKS, TRIAL, PYTHON_GOAL, VALIDATE, TRY_WRONG_ANSWERS, TRY_ANSWER, TRY_GRADING = BLOCKS[8:]
-CHECK, BUILD, NBVAL = VALIDATE.splitlines()
+START, SCRIPT, DRAFT, GOALS, CHECKS, EXERCISE, CHECK, WRONG_ANSWER, TRY_ANSWER, SETTINGS, TRY_GRADING = BLOCKS[1:]
+TASK = "task: Publish `web`.\n"
+WRONG = """\
+wrong_answers:
+- misconception: A Service finds the container's port by itself.
+  replace: [" --target-port=80", ""]
+"""
 ALTERNATIVE = """\
 alternatives:
 - description: The Service is created without `expose`.
@@ -68,12 +73,14 @@ def run(command: str) -> int:
     return main(shlex.split(command)[1:])
 
 
-def edit(pattern: str, new: str) -> None:
-    (FOLDER / "exercise.yaml").write_text(re.sub(pattern, new, (FOLDER / "exercise.yaml").read_text()))
+def edit(pattern: str, new: str, name: str = "exercise.yaml") -> None:
+    text, count = re.subn(pattern, new, (FOLDER / name).read_text())
+    assert count
+    (FOLDER / name).write_text(text)
 
 
 @pytest.mark.fast
-def test_the_tutorial_leads_to_a_valid_exercise(capsys: pytest.CaptureFixture[str]) -> None:
+def test_the_tutorials_draft_is_a_valid_exercise(capsys: pytest.CaptureFixture[str]) -> None:
     assert run(DRAFT) == 0
     assert GOALS in capsys.readouterr().out
     assert run(f"{CHECK} --quick") == 1  # The task is still a TODO.
@@ -83,45 +90,49 @@ def test_the_tutorial_leads_to_a_valid_exercise(capsys: pytest.CaptureFixture[st
     assert run(DRAFT) == 2
 
 
-def test_the_tutorial_varies_the_exercise_adds_a_check_and_tries_answers(monkeypatch, capsys) -> None:
+def test_the_tutorial_adds_a_check_and_then_tries_varies_and_grades_the_exercise(monkeypatch, capsys) -> None:
     assert main(["course", "init", "my-course"]) == 0
     monkeypatch.chdir("my-course")
     Path("start.yaml").write_text(START)
     Path("solution.sh").write_text(SCRIPT)
     assert run(DRAFT) == 0
-    edit("task: .*\n", TASK)
-    edit(r"\Z", WRONG)
-    edit("8080", "$(port)")
-    edit("128Mi", "$(memory)")
-    edit(r"\Z", VARIABLES)
-    exec(CHECKS + TRIAL, {})
     (FOLDER / "checks.py").write_text(CHECKS)
-    edit("(?m)^solution:", PYTHON_GOAL + "solution:")
-    assert run(CHECK) == run(BUILD) == 0
-    nbval = subprocess.run([sys.executable, "-m", *NBVAL.split()], capture_output=True, text=True, check=False)
-    assert " 4 passed" in nbval.stdout
-
+    (FOLDER / "exercise.yaml").write_text(EXERCISE)
+    Path("answer.sh").write_text(WRONG_ANSWER)
+    assert run(CHECK) == 0
     capsys.readouterr()
-    assert run(TRY_WRONG_ANSWERS) == 0
-    printed = capsys.readouterr().out
-    check, _, report = printed.partition("The report says:")
-    assert "The request failed: nothing in pod" in report and "The request failed" not in check
-    port, memory = re.findall(r"=(\w+)", printed.splitlines()[0])
-    Path("answer.sh").write_text(SCRIPT.replace("8080", port).replace("128Mi", memory))
+    assert run(TRY_ANSWER) == 0
+    check, _, report = capsys.readouterr().out.partition("The report says:")
+    assert all("does not respond on port 8080" in text and "nothing listens" in text for text in (check, report))
+
+    edit("8080", "$(port)")
+    edit("  check: survives_new_pods\n", r"\g<0>  hidden: true\n")
+    edit(r"\Z", "variables: {port: {integer: [8000, 8999]}}\n")
+    edit(r"\(cluster\):", "(cluster, variant):", "checks.py")
+    edit('"http://web:8080"', "f\"http://web:{variant['port']}\"", "checks.py")
+    build, nbval = re.findall("`(k8scourse task build .*?|pytest --nbval .*?)`", TUTORIAL)
+    assert run(CHECK) == run(build) == 0
+    tested = subprocess.run([sys.executable, "-m", *nbval.split()], capture_output=True, text=True, check=False)
+    assert " 4 passed" in tested.stdout
+    capsys.readouterr()
     assert run(TRY_ANSWER) == 0
     printed = capsys.readouterr().out
-    assert "Score: 5 of 5 points" in printed and "4 of 4 points; your instructor checks 1 more" in printed
+    check, _, report = printed.partition("The report says:")
+    assert "does not respond" in report and "does not respond" not in check
+    Path("answer.sh").write_text(SCRIPT.replace("8080", re.findall(r"port=(\w+)", printed)[0]))
+    assert run(TRY_ANSWER) == 0
+    printed = capsys.readouterr().out
+    assert "Score: 4 of 4 points" in printed and "3 of 3 points; your instructor checks 1 more" in printed
 
-    Path("secret.txt").write_text("0123456789abcdef" * 4)  # With this secret, Ada's port is not 8080.
-    settings = Path("course.yaml").read_text().replace("[deployments/", "[apps/publish-web, deployments/")
-    Path("course.yaml").write_text(re.sub(r" +due: .*\n", "", settings, count=1))
+    Path("secret.txt").write_text("0123456789abcdef" * 4)  # With this secret, Ada has another port.
+    Path("course.yaml").write_text(SETTINGS)
     assign, make_folder, copy_answer, grade_class = TRY_GRADING.splitlines()
     assert run(assign) == 0
     Path(make_folder.split()[-1]).mkdir(parents=True)
     shutil.copy(*copy_answer.split()[1:])
     assert run(grade_class) == 0
     ada, _ = csv.DictReader(Path("grades/homework/final-grades.csv").read_text("utf-8-sig").splitlines())
-    assert ada["state"] == "final" and 0 < float(ada["apps/publish-web"]) < 5
+    assert ada["state"] == "final" and 0 < float(ada["apps/publish-web"]) < 4
     received = json.loads(Path("records/apps/publish-web.json").read_text("utf-8")).values()
     assert all(str(entry["values"]["port"]) in entry["text"] for entry in received)
     row = next(csv.DictReader(Path("grades/homework/answers.csv").read_text("utf-8-sig").splitlines()))
@@ -139,11 +150,19 @@ def test_an_outcome_that_holds_from_the_start_counts_once_the_work_has_begun() -
     assert [grade(task, answer).earned for answer in answers] == [0, 0, 1, 2]
 
 
-def test_a_service_of_another_type_is_told_its_type() -> None:
+def test_a_service_of_another_type_than_the_solution_has_chosen_is_told_its_type() -> None:
+    Path("solution.sh").write_text(f"{SCRIPT.rstrip()} --type=NodePort")
     assert run(DRAFT) == 0
-    result = grade(load_task(FOLDER), f"{SCRIPT.rstrip()} --type=NodePort")
-    [failed] = [goal for goal in result.goals if goal.verdict != "passed"]
-    assert "NodePort" in failed.found and "headless" not in failed.found
+    [failed] = [goal for goal in grade(load_task(FOLDER), SCRIPT).goals if goal.verdict != "passed"]
+    assert failed.found == "The Service `web` has the type `ClusterIP`."
+
+
+def test_an_unknown_image_is_judged_by_a_drafted_check_as_by_the_same_goal_in_yaml() -> None:
+    solution = "kubectl create deployment api --image=nginx:1.27 --replicas=2"
+    Path("solution.sh").write_text(solution)
+    assert run(DRAFT) == 0
+    result = grade(load_task(FOLDER), solution.replace("nginx", "example/unknown"))
+    assert [goal.verdict for goal in result.goals] == ["failed", "failed", "passed"] and not result.problem
 
 
 def test_validation_recommends_drafting_again_if_no_goal_tests_the_outcome(capsys: pytest.CaptureFixture[str]) -> None:
@@ -152,6 +171,7 @@ def test_validation_recommends_drafting_again_if_no_goal_tests_the_outcome(capsy
     assert run(f"{CHECK} --quick") == 0
     assert "draft it again" not in capsys.readouterr().out
     edit(r"(?s)- id: outcome\n.*?(?=- id: )", "")
+    edit("check: .*", "expect: [{effects: {kind: Deployment, name: web, has: {resource: {limits.memory: 128Mi}}}}]")
     assert run(f"{CHECK} --quick") == 0
     assert "draft it again" in capsys.readouterr().out
 
@@ -181,9 +201,9 @@ def test_a_workload_that_does_not_run_in_the_solution_is_listed_as_untested(caps
 def test_a_wrong_setting_is_not_explained_with_the_problem_of_another_object() -> None:
     assert run(DRAFT) == 0
     task = load_task(FOLDER, strict=True)
-    handout = parse_handout(serialize_handout(task, task.variant("1")))
+    handout = replace(parse_handout(serialize_handout(task, task.variant("1"))), is_trusted=True)
     answer = f"{SCRIPT.splitlines()[1]}\nkubectl expose deployment web --name=other --port=8080 --target-port=81"
-    _, limit, _ = check_answer(handout, handout.variant("1"), {"": answer}, diagnoses=True).goals
+    _, limit = check_answer(handout, handout.variant("1"), {"": answer}, diagnoses=True).goals
     assert limit.diagnosis
     assert "memory limit" in limit.diagnosis.observed
     assert "81" not in limit.diagnosis.observed + limit.diagnosis.cause
@@ -257,14 +277,18 @@ def test_a_mistake_fails_only_the_drafted_goals_that_it_makes_untrue(kind: str) 
     assert run(DRAFT.replace(".sh", ".yaml")) == 0
     task = load_task(FOLDER, strict=True)
 
-    def unmet(old: str, new: str) -> set[str]:
+    def unmet(old: str, new: str) -> list[str]:
         goals = grade(task, solution.replace(old, new)).goals
-        return {goal.id.rpartition("-")[2] for goal in goals if goal.verdict != "passed"}
+        texts = [goal.text for goal in task.instance(task.variant("1")).goals]
+        return [text for text, goal in zip(texts, goals, strict=True) if goal.verdict != "passed"]
 
-    assert unmet("replicas: 3", "replicas: 2") == {"settings"}
-    assert unmet("replicas: 3", "replicas: 0") == {"settings", "outcome"}
-    assert unmet("httpGet: {port: 80", "httpGet: {port: 81") == {"readiness", "outcome"}
-    assert "liveness" in unmet("tcpSocket: {port: 80", "tcpSocket: {port: 81")
+    assert len(task.raw["goals"]) == 4
+    [replicas] = unmet("replicas: 3", "replicas: 2")
+    outcome, same = unmet("replicas: 3", "replicas: 0")
+    assert "replicas" in replicas and "has all its Pods ready" in outcome and same == replicas
+    same, readiness = unmet("httpGet: {port: 80", "httpGet: {port: 81")
+    assert same == outcome and "readiness" in readiness
+    assert any("liveness" in text for text in unmet("tcpSocket: {port: 80", "tcpSocket: {port: 81"))
 
 
 PAGE = (
@@ -288,8 +312,8 @@ def test_drafted_goals_read_the_page_and_validation_notices_if_none_does() -> No
     ).complete
     assert not grade(task, PAGE.replace("Open", "Closed")).complete
     edit("task: .*\n", TASK)
-    edit(r"(file_source|data): \{[^{}]*(: Open|ConfigMap/page/index.html)\}", "data: {unused: null}")
-    edit(r", page: Open, exactly: true", "")
+    edit(r'"(file_source|data)": \{[^{}]*"(Open|ConfigMap/page/index.html)"\}', '"data": {"unused": None}', "checks.py")
+    edit(r'page="Open",\s+exactly=True,?', "", "checks.py")
     task = load_task(FOLDER)
     errors = " ".join(validate_task(task, load_solution(task), variants=1, every=1000, is_own=True).errors)
     assert "other content" in errors and "a decoy" in errors
@@ -329,7 +353,7 @@ def test_validation_fails_if_a_mutant_that_breaks_a_service_survives() -> None:
     Path("solution.sh").write_text(SCRIPT.splitlines()[1])
     assert run(DRAFT) == 0
     edit("task: .*\n", TASK)
-    edit(r"responds: \{.*?\}", "exists: {kind: Service, name: web}")
+    edit(r"responds\(.*", 'exists(cluster, kind="Service", name="web")', "checks.py")
     task = load_task(FOLDER)
     errors = validate_task(task, load_solution(task), variants=1, is_own=True).errors
     assert errors and all("--target-port" in error for error in errors)

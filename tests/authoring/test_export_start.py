@@ -128,7 +128,7 @@ def test_an_outage_becomes_an_exercise(name: str, solution: str, capsys: pytest.
     assert "corp.example/mailer:1" in capsys.readouterr().out
     text = (FOLDER / "exercise.yaml").read_text()
     for confidential in ("hunter2", "aHVudGVyMg", "payroll", "acme-corp", "madeup"):
-        assert confidential not in text
+        assert confidential not in text + (FOLDER / "checks.py").read_text()
     assert list(yaml.safe_load(text))[-1] == "cluster"
 
     EXPORT.unlink()

@@ -25,6 +25,7 @@ def test_a_draft_can_be_assigned_and_tells_right_answers_from_wrong_ones(lab: di
     folder = tmp_path / "own" / "lab"
     folder.mkdir(parents=True)
     (folder / "exercise.yaml").write_text(draft.text.replace("TODO", "Do it"), "utf-8")
+    (folder / "checks.py").write_text(draft.checks, "utf-8")
     task = load_task(folder, strict=True)
     errors = blocking_errors(task, load_solution(task))
     for edits in (*lab["right"], *lab["wrong"], *lab.get("broken", ())):

@@ -22,6 +22,7 @@ def draft(folder: Path, encoding: str, newline: str) -> int:
 def test_a_draft_is_the_same_as_from_plain_files(tmp_path: Path, encoding: str) -> None:
     assert draft(tmp_path / "plain", "utf-8", "\n") == 0
     assert draft(tmp_path / "windows", encoding, "\r\n") == 0
-    plain, windows = (path.read_text("utf-8") for path in sorted(tmp_path.rglob("exercise.yaml")))
+    folders = (path.parent for path in sorted(tmp_path.rglob("exercise.yaml")))
+    plain, windows = ("".join(path.read_text("utf-8") for path in sorted(one.iterdir())) for one in folders)
     assert "café" in windows
     assert windows == plain

@@ -23,6 +23,7 @@ from k8scourse.checking.result import GoalResult
 from k8scourse.checking.rules.diff import overlaps
 from k8scourse.checking.rules.writes import OPENING, ObjectWrites
 from k8scourse.checking.starting_state import run_steps
+from k8scourse.checking.stated_expectations import stated_expectations
 from k8scourse.checking.task_session import CommandRecord, TaskSession
 from k8scourse.checking.work import Effort
 from k8scourse.kube.machinery.fieldpath import MISSING, Path, all_fields, get_path
@@ -341,7 +342,7 @@ class Case:
     def goal_words(self) -> list[str]:
         """The names, keys and values in the goal's check, which the learner cannot see."""
         words = []
-        for _, value in scalars([step.value for step in (*self.goal.do, *self.goal.expect)]):
+        for _, value in scalars([step.value for step in (*self.goal.do, *stated_expectations(self.goal))]):
             words += re.findall(r"[\w./-]+", str(value))
         return list(dict.fromkeys(words))
 

@@ -51,7 +51,9 @@ def drafted(task: Task, folder: Path) -> Task:
     [solution] = as_answers(task, load_solution(task).solution, variant).values()
     path = folder / task.id / "exercise.yaml"
     path.parent.mkdir(parents=True, exist_ok=True)
-    path.write_text(complete_draft(yaml.safe_load(yaml.safe_dump(start)), solution).text, "utf-8")
+    draft = complete_draft(yaml.safe_load(yaml.safe_dump(start)), solution)
+    path.write_text(draft.text, "utf-8")
+    path.with_name("checks.py").write_text(draft.checks, "utf-8")
     return load_task(path)
 
 
