@@ -13,11 +13,14 @@ import symtable
 import tokenize
 import warnings
 from collections.abc import Iterator, Mapping
+from functools import cache
 from io import StringIO
 from typing import Any
 
+from k8scourse.content.folders import content_dir
 from k8scourse.errors import K8sCourseError
 from k8scourse.scenario.diagnostics import suggest
+from k8scourse.tasks.model import CHECKS_FILE, Task
 from k8scourse.tasks.variant_reads import variant_reads
 from k8scourse.tasks.variants import escape_variables
 
@@ -51,15 +54,23 @@ class ChecksFile:
     def goal_keys(self, name: str, variables: Mapping[str, Any]) -> dict[str, Any]:
         """Return the keys `code` and `variant` for a goal that names a function."""
         self._require_check(name)
-        statements = self._needed_by(name)
         used = {}
-        for keys, line in variant_reads(ast.Module(statements, [])):
+        for keys, line in variant_reads(ast.Module(self._needed_by(name), [])):
             for variable in map(str, keys[:1]):
                 if variable not in variables:
                     remedy = suggest(variable, list(variables)) if variables else "add it under `variables`"
                     raise ChecksFileError(line, f"`{variable}` is not a variable; {remedy}")
                 used[variable] = f"$({variable})"
-        return {"code": escape_variables(self._excerpt(statements)), "variant": used}
+        return {"code": escape_variables(self.code_of(name)), "variant": used}
+
+    @property
+    def names(self) -> list[str]:
+        """The names that the file defines."""
+        return list(self._statements)
+
+    def code_of(self, name: str) -> str:
+        """Return the code that a name needs."""
+        return self._excerpt(self._needed_by(name))
 
     def require_private(self, hidden: str, visible: str) -> None:
         """Raise ChecksFileError if the check of a visible goal would take that of a hidden one to the learners."""
@@ -98,6 +109,24 @@ class ChecksFile:
                 excerpt += "\n" * missing_lines if missing_lines or not excerpt else "; "
                 excerpt += f"{'@' if node in decorators else ''}{ast.get_source_segment(self._text, node)}"
         return excerpt + "\n"
+
+
+def has_only_built_in_checks(task: Task) -> bool:
+    """Return whether this installation has each check of a task, line by line, so that nobody needs to trust it."""
+    return all(_signature(goal.get("check"), goal["code"]) in _built_in_checks() for goal in task.checks)
+
+
+@cache
+def _built_in_checks() -> frozenset[str]:
+    signatures = set()
+    for path in content_dir("exercises").glob(f"*/*/{CHECKS_FILE}"):
+        file = ChecksFile(path.read_text("utf-8"))
+        signatures.update(_signature(name, file.code_of(name)) for name in file.names)
+    return frozenset(signatures)
+
+
+def _signature(name: object, code: object) -> str:
+    return repr([name, [line for line in str(code).split("\n") if line]])
 
 
 def _without_comments(text: str) -> str:

@@ -9,6 +9,7 @@ from k8scourse.checking.checker import check_answer
 from k8scourse.checking.result import TaskResult
 from k8scourse.content.folders import nearest_course
 from k8scourse.content.loader import TaskNotFoundError, find_task, is_built_in
+from k8scourse.course.attempts.trust import with_built_in_checks
 from k8scourse.grading.submissions.discovery import read_file
 from k8scourse.grading.submissions.notebooks import UnreadableNotebookError, read_notebook
 from k8scourse.tasks.handout import parse_handout
@@ -64,7 +65,7 @@ def _opened_tasks(content: bytes) -> Iterator[tuple[str, Task | None, str]]:
                 yield name, None, seed[0] if seed else SELF_STUDY
                 continue
             try:
-                handout = parse_handout(argument)
+                handout = with_built_in_checks(parse_handout(argument))
             except ValueError as error:
                 raise UnreadableNotebookError(f"has a damaged %handout cell ({error}); get a new copy") from error
             yield handout.id, handout, handout.raw["variant"]

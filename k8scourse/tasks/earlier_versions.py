@@ -1,7 +1,8 @@
 """Restores a task as it was handed out before its checks changed.
 
 A version is a digest of what the task asks, so it also proves that the restored task is the one that learners had.
-The author lists what has changed in the task's file. The earlier Python checks come from the course's records.
+The author lists what has changed in the task's file, or for a built-in task in `upgrades`.
+The earlier Python checks come from the course's records.
 """
 
 from collections.abc import Iterator, Mapping
@@ -13,6 +14,7 @@ from k8scourse.kube.machinery.fieldpath import remove_path, set_path
 from k8scourse.scenario.diagnostics import Violation
 from k8scourse.tasks.model import Task
 from k8scourse.tasks.solution import goal_id
+from k8scourse.upgrades.earlier_versions import built_in_versions
 
 _KEY = "earlier_versions"
 _CHECK_KEYS = ("check", "code", "variant")
@@ -20,21 +22,36 @@ _CHECK_KEYS = ("check", "code", "variant")
 
 def earlier_versions(task: Task) -> list[str]:
     """Return the versions that `at_version` can restore."""
-    listed: list[str] = list(task.raw.get(_KEY, ()))
     recorded = _recorded_checks(task)
-    if not (task.checks or recorded):
-        return listed
-    candidates = [version for version in dict.fromkeys([*listed, *recorded]) if version != task.version]
-    return [version for version in candidates if at_version(task, version).version == version]
+    if _KEY in task.raw and not (task.checks or recorded):
+        return list(task.raw[_KEY])
+    candidates = [version for version in dict.fromkeys([*_listed(task), *recorded]) if version != task.version]
+    return [version for version in candidates if _is_restored(task, version)]
+
+
+def _listed(task: Task) -> Mapping[str, Mapping[str, Any]]:
+    return task.raw[_KEY] if _KEY in task.raw else built_in_versions(task.source_id)
+
+
+def _is_restored(task: Task, version: str) -> bool:
+    try:
+        return at_version(task, version).version == version
+    except ValueError, LookupError, TypeError, AttributeError:  # A teacher's task has the ID of a built-in one.
+        return False
 
 
 @lru_cache(maxsize=256)  # Starting states and results are cached for each object.
 def at_version(task: Task, version: str) -> Task:
     """Return a task with the checks of one of its `earlier_versions`."""
     raw = task.raw
-    for path, value in task.raw.get(_KEY, {}).get(version, {}).items():
+    for path, value in _listed(task).get(version, {}).items():
         raw = remove_path(raw, path) if value is None else set_path(raw, path, value)
+    raw = {**raw, "goals": [goal if "check" in goal else _without_code(goal) for goal in raw["goals"]]}
     return with_python_checks(replace(task, raw=raw), _recorded_checks(task).get(version, {}))
+
+
+def _without_code(goal: Mapping[str, Any]) -> dict[str, Any]:
+    return {key: value for key, value in goal.items() if key not in _CHECK_KEYS}
 
 
 def python_checks(task: Task) -> dict[str, Any]:

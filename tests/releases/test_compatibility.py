@@ -84,7 +84,9 @@ def test_every_task_keeps_its_id_and_can_be_checked_as_it_was_handed_out(release
     for name, version in json.loads(Path("../names.json").read_text())["tasks"].items():
         task = find_task(name)
         restored = at_version(task, version) if version in earlier_versions(task) else task
-        assert (restored.version, restored.points) == (version, task.points), f"{name} needs `earlier_versions`"
+        assert (restored.version, restored.points) == (version, task.points), (
+            f"{name} needs an entry in earlier_versions.yaml"
+        )
 
 
 @pytest.mark.slow

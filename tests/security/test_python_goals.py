@@ -10,8 +10,10 @@ import pytest
 
 from k8scourse.authoring.notebook_runner import temporary_shell
 from k8scourse.cli.main import main
+from k8scourse.content.loader import find_task
 from k8scourse.course import Assignment, Attempt
 from k8scourse.course.assignments.exercise_notebook import handout_notebook, public_part
+from k8scourse.course.attempts.trust import with_trust
 from k8scourse.course.problem_report.collect import task_report
 from k8scourse.course.transfer.download import pack_work
 from k8scourse.course.transfer.hand_in import hand_in
@@ -24,7 +26,7 @@ from k8scourse.grading.execution.worker_requests import make_check_request
 from k8scourse.grading.handouts import hand_out
 from k8scourse.grading.scores.grades import Grade
 from k8scourse.grading.submissions.discovery import find_submissions
-from k8scourse.tasks.handout import parse_handout
+from k8scourse.tasks.handout import parse_handout, serialize_handout
 from k8scourse.widgets.trust_prompt import trust_prompt
 from tests.support.grading.classes import answer, notebook, write
 from tests.support.grading.in_process import InProcess
@@ -181,3 +183,11 @@ def test_a_notebook_whose_work_is_only_in_other_cells_is_pending() -> None:
     cells = handout_notebook(cast("Any", worked().task))["cells"]
     write(Path("../uploads/ada/scale.ipynb"), notebook(*cells, {"cell_type": "code", "source": f"%%shell\n{SOLUTION}"}))
     assert "its work is in other cells" in graded().reason
+
+
+def test_a_built_in_check_needs_no_trust_unless_a_handout_has_changed_it() -> None:
+    task = find_task("rbac/night-shift-permissions")
+    text = serialize_handout(task, task.variant("ada"))
+    for content, needs_trust in ((text, False), (text.replace("return {", "return print() or {"), True)):
+        handout = with_trust(parse_handout(content))
+        assert bool(handout.untrusted_goals) == ("%trust" in json.dumps(handout_notebook(handout))) == needs_trust

@@ -93,6 +93,3 @@ unsafe_detours:
   restart: &lost The pictures are lost with their Pod.
   recreate: *lost
   scale: *lost
-earlier_versions:
-  "8e3912715730": # up to release 0.9.0
-    rules.limits: null

@@ -71,8 +71,7 @@ goals:
   points: 3
   goal: "`http://$(host)` redirects to `http://shop.example/` with the status 308."
   feedback: An annotation is always a string, and YAML reads unquoted digits as a number.
-  do: [{shell: "curl -sSi -m 3 http://$(host)/ || true"}]
-  expect: [{output: {matches: '(?s)HTTP/1.1 308.*Location: http://shop.example/?(\s.*)?'}}]
+  check: the_old_host_redirects
   hints: ['Write `"308"`, with the quotes.']
 - id: allowlist
   points: 5
@@ -83,15 +82,8 @@ goals:
   - start_visitors: http://preview.example
   - run: 5s
   - show: "**Strangers** ask for the preview."
-  - shell: curl -sS -m 3 http://preview.example || true
-  expect:
-  - page: {status: 403}
-  - output: {contains: "Pictures: alps"}
-  - field:
-      kind: Ingress
-      name: preview
-      path: "metadata.annotations['nginx.ingress.kubernetes.io/allowlist-source-range']"
-      matches: '192.0.2.0/24, ?$(partner)|$(partner), ?192.0.2.0/24'
+  expect: [{page: {status: 403}}]
+  check: office_and_agency_are_admitted
   hints:
   - Write both ranges in one string, with a comma between them.
   - Compare the key with the table, letter by letter.
@@ -99,7 +91,7 @@ goals:
   points: 2
   goal: The annotation `shop.example/build` of `preview` is exactly `$(build)`.
   feedback: YAML reads unquoted digits as a number, which has no trailing zero.
-  expect: [{field: {kind: Ingress, name: preview, path: "metadata.annotations['shop.example/build']", matches: "^$(build)$"}}]
+  check: the_build_is_exact
   hints: ['Write `"$(build)"`, with the quotes.']
 takeaway: >-
   Both doors work. The API server found the values that were not strings, but it accepted the misspelled key, with which the preview was open
@@ -137,6 +129,3 @@ wrong_answers:
 equivalent_mutants:
 - {mutation: "swap `sed *` and `sed *`", reason: The two edits are independent.}
 - {mutation: "`sed *`: -i becomes -ix", reason: "sed also keeps a backup file, which is not applied."}
-earlier_versions:
-  "537b51a27c88": # up to release 0.9.0
-    rules.limits: null

@@ -98,8 +98,3 @@ unsafe_detours:
 equivalent_mutants:
 - {mutation: "`kubectl annotate *`: kubernetes.io/change-cause=* becomes *", reason: The cause still names the ticket.}
 - {mutation: "`kubectl annotate *`: drop --overwrite", reason: kubectl always overwrites this one annotation.}
-earlier_versions:
-  "dacc2bbbf46e": # up to release 0.9.0
-    goals[1].after: [restarted]
-    goals[2].after: [restarted]
-    rules.limits: null

@@ -94,6 +94,3 @@ wrong_answers:
   fails: [1]
   misconception: A selector also matches annotations.
   outcome: The server accepts the file, but `tier` is still an annotation in the Pod template. A selector matches only labels, so the Service finds no Pod.
-earlier_versions:
-  "74f4f42b8c71": # release 0.4.0
-    goals[1].do: [{kubectl: describe deployment web}]

@@ -208,7 +208,3 @@ wrong_answers:
   misconception: containerPort makes the program listen on that port.
 equivalent_mutants:
 - {mutation: "Deployment: set spec.template.spec.containers[0].name to *", reason: The container's name does not matter.}
-earlier_versions:
-  "a4c7705e79da": # up to release 0.9.0
-    goals[1].after: [available]
-    rules.limits: null

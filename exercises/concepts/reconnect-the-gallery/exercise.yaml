@@ -138,9 +138,3 @@ wrong_answers:
   misconception: A Service is correct as soon as it has endpoints.
 equivalent_mutants:
 - {mutation: drop spec.selector.app, reason: No other Pod has this track.}
-earlier_versions:
-  "9577e3486de7": # up to release 0.9.0
-    goals[2]: null
-    goals[0].points: 5
-    goals[1].points: 5
-    rules: null

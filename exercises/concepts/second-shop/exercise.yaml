@@ -48,22 +48,15 @@ goals:
   points: 2
   goal: The partner's Deployment is named `web`, and has $(replicas) ready replicas.
   feedback: Look at `kubectl get deployments -n $(partner.namespace)`.
-  expect: [{field: {kind: Deployment, namespace: $(partner.namespace), name: web, path: status.readyReplicas, equals: $(replicas)}}]
+  check: the_replicas_are_ready
   hints: ["Set `replicas: $(replicas)` in the Deployment's `spec`."]
 - id: heading
   points: 4
   goal: The heading is `$(partner.title)`. It comes from the key `title` of the partner's ConfigMap `settings`, so that they can change it there.
   feedback: A Pod can read only the ConfigMaps of its own namespace, and a `value` in the Deployment does not follow a ConfigMap.
   test: Change the heading
-  do:
-  - shell: kubectl exec photographer -- curl -sS -m 3 http://web.$(partner.namespace) || true
-  - check: [{output: {contains: $(partner.title)}}]
-  - shell: |
-      kubectl patch configmap settings -n $(partner.namespace) -p '{"data":{"title":"Winter sale"}}' || true
-      kubectl rollout restart deployment web -n $(partner.namespace) || true
-      sleep 60
-  - show: The partner changes the **ConfigMap**, and restarts the Pods.
-  expect: [{page: {contains: Winter sale}}]
+  do: [{show: "The partner is about to change the **ConfigMap**, and to restart the Pods."}]
+  check: the_heading_follows_the_configmap
   hints: ["Give `SHOP_TITLE` a `valueFrom` with a `configMapKeyRef`."]
 takeaway: >-
   Two shops now share one gallery. The namespace keeps their names and settings apart, but it does not stop connections, which is why the
@@ -130,8 +123,3 @@ wrong_answers:
 - replace: ["targetPort: 8080", "targetPort: 80"]
   fails: [gallery, heading]
   misconception: A Service must use the same port as its Pods.
-earlier_versions:
-  "40c44662ac1c": # up to release 0.9.0
-    goals[1].after: [gallery]
-    goals[2].after: [gallery]
-    rules.limits: null

@@ -65,7 +65,3 @@ wrong_answers:
   fails: [1]
   misconception: A Pod from a command is as good as one from a manifest.
   outcome: The shop is open, but `pod.yaml` is still rejected. When this Pod is lost, nobody can create it again from the file.
-earlier_versions:
-  "de7a4d8a0809": # releases 0.4.0 to 0.6.0
-    goals[0].do: [{show: Visitors ask for the gallery.}]
-    goals[0].expect: [{gallery: 6}]

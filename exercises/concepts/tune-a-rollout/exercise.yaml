@@ -191,12 +191,3 @@ equivalent_mutants:
 - {mutation: set spec.progressDeadlineSeconds to 91, reason: It is still within two minutes.}
 - mutation: "* spec.template.spec.containers[0].lifecycle*"
   reason: The Pods that stop in this release still have the hook. Only a later release that succeeds would miss it.
-earlier_versions:
-  "b07eff493b14": # up to release 0.9.0
-    goals[0]: null
-    goals[0].points: 3
-    goals[1].after: [updated]
-    goals[2].after: [no-errors]
-    goals[3].after: [no-errors]
-    goals[4].after: [no-errors]
-    rules.limits: null

@@ -102,7 +102,3 @@ wrong_answers:
 - replace: ["            readOnlyRootFilesystem: true\n", ""]
   fails: read-only
   misconception: The restricted standard makes the file system read-only.
-earlier_versions:
-  "8b566a9c6697": # up to release 0.9.0
-    goals[2].after: [running]
-    rules.limits: null

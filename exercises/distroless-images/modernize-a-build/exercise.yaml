@@ -152,8 +152,3 @@ wrong_answers:
   misconception: Everything that the build stage installs stays behind.
 equivalent_mutants:
 - {mutation: "drop `CMD *`", reason: "Without an argument, the shop takes the role `web`."}
-earlier_versions:
-  "15bfe97a01fd": # up to release 0.9.0
-    goals[1].after: [running]
-    goals[3].after: [running]
-    rules: null

@@ -102,7 +102,3 @@ wrong_answers:
 - replace: [gcr.io/distroless/python3-debian13, "python:3.13-slim"]
   fails: no-shell
   misconception: Any small base image is distroless.
-earlier_versions:
-  "ad5b58b5d521": # up to release 0.9.0
-    goals[1].after: [released]
-    rules.limits: null

@@ -44,28 +44,19 @@ goals:
   causes:
   - when: [{count: {kind: Pod, selector: app=web, where: {"spec.containers[0].image": "my-shop:$(tag)"}, equals: 2}}, {gallery: 6}, {image: {user: ""}}]
     text: The image names no user, so its containers run as root by default.
-  do: [{shell: "kubectl delete pods -l app=web; sleep 30; kubectl exec deployment/web -- sh -c 'echo sh works as $(id -u)' 2>&1 || true"}]
-  expect:
-  - count: {kind: Pod, selector: app=web, where: {"spec.containers[0].image": "my-shop:$(tag)"}, equals: 2}
-  - gallery: 6
-  - output: {matches: '(?s).*sh works as [1-9].*'}
+  check: the_new_image_serves_without_root
   hints: ["Add `USER 10001:10001` after the last `RUN`. After the build, run `kubectl set image deployment/web photo-shop=my-shop:$(tag)`."]
 - id: secret
   points: 4
   goal: The image of `web` is the new one, no layer of it has the content of `$(key)`, and the file is still in `app`.
   feedback: A later layer only hides a file. **Layers** shows what each instruction has added.
-  do: [{shell: cat app/$(key) 2>&1 || true}]
-  expect:
-  - field: {kind: Deployment, name: web, path: "spec.template.spec.containers[0].image", equals: "my-shop:$(tag)"}
-  - not_in_layers: tulip-42
-  - output: {contains: tulip-42}
+  check: no_layer_has_the_key
   hints: ["Copy only `requirements.txt` and the folder `photo_shop`."]
 - id: cache
   points: 3
   goal: After a change to the source, a build takes the libraries from the cache.
   feedback: A step is repeated if anything before it has changed.
-  do: [{shell: "echo '/* new */' >> app/photo_shop/styles/day.css; docker build --progress=plain -t my-shop:next app 2>&1 || true"}]
-  expect: [{output: {matches: '(?s).*pip install[^\n]*\n#\d+ CACHED.*'}}]
+  check: the_libraries_come_from_the_cache
   hints: ["Copy `requirements.txt`, install the libraries, and only then copy the source."]
 takeaway: >-
   The new image builds quickly, has no key, and does not run as root. The old one still has it, so if that image ever left your computer,
@@ -101,10 +92,3 @@ wrong_answers:
   misconception: Containers do not run as root unless they ask for it.
 equivalent_mutants:
 - {mutation: "swap `docker build *` and `kubectl set image *`", reason: The kubelet repeats a pull that has failed.}
-earlier_versions:
-  "d6c809497a38": # up to release 0.9.0
-    goals[1].goal: No layer of the image has the content of `$(key)`, and the file is still in `app`.
-    goals[1].expect[0]: null
-    goals[1].after: [released]
-    goals[2].after: [released]
-    rules.limits: null

@@ -45,6 +45,3 @@ solution:
       "          command: [sh, -c, python3 -m photo_shop web]\n": ""
       "exec:\n              command: [sh, -c, $(tool) http://localhost:8080/readyz]": "httpGet:\n              path: /readyz\n              port: 8080"
   run: kubectl apply -f web.yaml
-earlier_versions:
-  "78a0f87723a3": # release 0.4.0
-    rules.limits: null

@@ -281,8 +281,3 @@ equivalent_mutants:
 - mutation: "`sed *`: -i becomes -ix"
   reason: sed also keeps a backup file, which is not moved back.
   part: restore
-earlier_versions:
-  "240232dbd590": # up to release 0.9.0
-    goals[0]: null
-    goals[0].points: 6
-    rules.limits: null

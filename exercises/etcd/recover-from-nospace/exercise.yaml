@@ -117,9 +117,3 @@ equivalent_mutants:
   reason: The order of these steps does not matter if no client writes in between.
 unsafe_detours:
   recreate: A full etcd lets you delete an object, but not create it again.
-earlier_versions:
-  "5c846b9a6709": # up to release 0.9.0
-    goals[0]: null
-    goals[0].points: 6
-    goals[2].after: [writes-succeed]
-    rules.limits: null

@@ -43,23 +43,14 @@ goals:
   points: 2
   goal: The failed member is no longer in the list of members.
   feedback: A failed member counts toward the quorum until it is removed.
-  do: [{shell: etcdctl member list}]
-  expect:
-  - output: {not_contains: $(dead.id)}
-  - output: {contains: etcd-1}
+  check: the_failed_member_is_removed
   hints: ["Find out which member does not respond, and remove it before you add another."]
 - id: membership
   points: 3
   goal: The cluster has three voting members, and one with the peer URL `https://172.18.0.20:2380` has replaced the failed one.
   explanation: The new member has replaced the failed one.
   feedback: The cluster must have three voting members, including the new peer URL and excluding the failed member.
-  do:
-  - etcd.member_list: {as: ml}
-  - shell: etcdctl member list
-  expect:
-  - etcd.members: {of: ml, count: 3, learners: 0}
-  - output: {not_contains: $(dead.id)}
-  - output: {contains: ['https://172.18.0.20:2380', 'https://172.18.0.11:2380']}
+  check: the_new_member_votes
   hints:
   - "`etcdctl endpoint health --cluster` shows which member has failed, and `etcdctl member list` its ID."
   - etcd refuses to add a member while another one is down. Remove the failed member first.
@@ -72,13 +63,9 @@ goals:
   test: Stop etcd-1
   do:
   - etcd.stop: {member: 1}
-  - etcd.put: {key: b, value: new, as: to write after that}
-  - etcd.get: {key: a, as: to read after that}
   - shell: kubectl delete pods -l app=web --request-timeout=5s || true; sleep 30
-  expect:
-  - gallery: 6
-  - etcd.ok: {of: to write after that}
-  - etcd.response: {of: to read after that, count: 1}
+  expect: [{gallery: 6}]
+  check: etcd_still_writes_and_has_its_data
   hints:
   - "`etcdctl endpoint health --cluster` shows which members run."
   - Start the new member with `etcd start 4`.
@@ -141,9 +128,3 @@ wrong_answers:
 equivalent_mutants:
 - mutation: "`etcdctl member add *`: etcd-4 becomes etcd-4x"
   reason: The member can have any name.
-earlier_versions:
-  "06e46840d6d7": # up to release 0.9.0
-    goals[0]: null
-    goals[0].points: 5
-    goals[1].after: [membership]
-    rules.limits: null

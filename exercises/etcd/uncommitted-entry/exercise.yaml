@@ -132,7 +132,3 @@ equivalent_mutants:
   reason: After the election, the leader of the higher term prevails in either order.
 - mutation: "swap `raft heal` and `raft run *`"
   reason: The check also advances time.
-earlier_versions:
-  "4989f53b32f7": # up to release 0.9.0
-    goals[0]: null
-    goals[0].points: 5

@@ -139,6 +139,3 @@ wrong_answers:
 equivalent_mutants:
 - {mutation: "* spec.pollingInterval*", reason: The deadlines leave time for a slower poll.}
 - {mutation: set spec.fallback.failureThreshold to *, reason: The fallback still begins in time.}
-earlier_versions:
-  "c5b6f4d817f8": # up to release 0.9.0
-    rules.limits: null

@@ -68,18 +68,8 @@ goals:
   field: spec.advanced
   feedback: Scaling down has its own policies, and by default waits for a stabilization window of five minutes.
   test: Empty the queue
-  do:
-  - *long
-  - run: 6m
-  - metric: {kind: ScaledObject, name: worker, trigger: 0, value: 0}
-  - run: 30s
-  - check: &first [{replicas: {kind: Deployment, name: worker, equals: $(rate.down.1)}}]
-  - run: 80s
-  - check: *first
-  - run: 60s
-  - check: [{replicas: {kind: Deployment, name: worker, equals: $(rate.down.2)}}]
-  - run: 20m
-  expect: [{replicas: {kind: Deployment, name: worker, equals: 1}}]
+  do: [*long, {run: 6m}]
+  check: the_workers_stop_one_by_one
   hints: ["Under `scaleDown`, set `stabilizationWindowSeconds: 0`, and allow one Pod in 120 seconds."]
 takeaway: >-
   The fuse holds, and the price is a longer queue at the start of a rush. Limit the rate whenever a new Pod burdens something that cannot
@@ -130,7 +120,3 @@ equivalent_mutants:
 - {mutation: "set spec.advanced.*.periodSeconds to *1", reason: One more second is within the tolerance.}
 - {mutation: "set spec.advanced.*.stabilizationWindowSeconds to 1", reason: One more second is within the tolerance.}
 - {mutation: "drop spec.triggers[0].metadata.listLength", reason: "With the default of 5, a long queue also asks for all workers."}
-earlier_versions:
-  "bc4fb5151eb7": # up to release 0.9.0
-    goals[1].after: [scale-up]
-    rules.limits: null

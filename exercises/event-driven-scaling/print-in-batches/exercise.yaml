@@ -138,7 +138,3 @@ wrong_answers:
   misconception: A schedule with the hour 0 runs every hour.
 equivalent_mutants:
 - {mutation: "drop spec.triggers[0].metadata.listLength", reason: "With one worker at most, the target does not matter."}
-earlier_versions:
-  "4afdea1bec49": # up to release 0.9.0
-    goals[2].after: [waits]
-    rules.limits: null

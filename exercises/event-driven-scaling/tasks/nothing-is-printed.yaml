@@ -109,6 +109,3 @@ unsafe_detours:
   restart: &no-volume This Redis has no volume, so it loses the waiting orders.
   recreate: *no-volume
   delete a Pod: *no-volume
-earlier_versions:
-  "817f0293df22": # up to release 0.9.0
-    setup[6].run: 1m

@@ -131,8 +131,3 @@ wrong_answers:
 equivalent_mutants:
 - {mutation: "set spec.jobTemplate.spec.template.spec.containers[0].name to *", reason: The container's name does not matter.}
 - {mutation: set spec.jobTemplate.spec.ttlSecondsAfterFinished to 10801, reason: It is still within four hours.}
-earlier_versions:
-  "48d8051b78c5": # up to release 0.9.0
-    goals[1].after: [successes]
-    goals[2].after: [successes]
-    rules: null

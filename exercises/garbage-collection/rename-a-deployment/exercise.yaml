@@ -147,9 +147,3 @@ unsafe_detours:
   restart: *lost
   delete a Pod: *lost
   scale: *lost
-earlier_versions:
-  "450b304e5d49": # up to release 0.9.0
-    rules: null
-  "66f466478f58": # release 0.4.0
-    rules: null
-    goals[2].expect[0]: null

@@ -58,10 +58,7 @@ goals:
   points: 2
   goal: If the Job is deleted, the Deployment `$(name)` is deleted with it.
   feedback: The garbage collector deletes an object when all its owners are gone.
-  do:
-  - check: [{exists: {kind: Deployment, name: $(name)}}]
-  - shell: kubectl delete job $(name)-timer --ignore-not-found; sleep 30
-  expect: [{absent: {kind: Deployment, name: $(name)}}]
+  check: the_job_owns_the_deployment
   hints: ["Give the Deployment an owner reference to the Job. `kubectl get job $(name)-timer -o yaml` shows its `uid`."]
 - id: removed
   points: 4
@@ -78,11 +75,7 @@ goals:
   do:
   - &ending {shell: "kubectl wait --for=condition=Complete job/$(name)-timer --timeout=4h || true; sleep 600"}
   - show: The **Job** finished ten minutes ago.
-  expect:
-  - absent: {kind: Job, name: $(name)-timer}
-  - absent: {kind: Deployment, name: $(name)}
-  - absent: {kind: Service, name: $(name)}
-  - absent: {kind: ConfigMap, name: offers}
+  check: the_campaign_is_gone
   hints:
   - Set `spec.ttlSecondsAfterFinished` on the Job, and make it the owner of the other objects.
   - "`kubectl get job $(name)-timer -o jsonpath='{.metadata.uid}'` prints the UID. A Job's `apiVersion` is `batch/v1`."
@@ -91,8 +84,7 @@ goals:
   goal: Until then, the campaign shop is open.
   after: [owned]
   feedback: An object whose owner reference has a wrong UID has no owner, and is deleted at once. **Undo** brings it back.
-  do: [{kubectl: {command: "exec deployment/web -- wget -qO- -T 2 http://$(name)", may_fail: true}}]
-  expect: [{output: {contains: Aurora Prints}}, {exists: {kind: ConfigMap, name: offers}}]
+  check: the_campaign_is_open
   hints: [Copy the UID of the Job exactly.]
 - id: shop-unharmed
   points: 4
@@ -132,10 +124,3 @@ wrong_answers:
   misconception: A Job's dependents are deleted when it finishes.
 equivalent_mutants:
 - {mutation: "swap `for object *` and `kubectl patch job *`", reason: The Job is still running.}
-earlier_versions:
-  "966157344295": # up to release 0.9.0
-    goals[0]: null
-    goals[0].points: 6
-    goals[1].after: [removed]
-    goals[2].after: [removed]
-    rules.limits: null

@@ -98,7 +98,3 @@ wrong_answers:
 - answer: echo 'kubectl delete pods -l app=$(name) --force --grace-period=0' >> teardown.sh
   fails: [1]
   misconception: A Pod whose object is gone has stopped.
-earlier_versions:
-  "6f7db97e9cc4": # releases 0.4.0 to 0.6.0
-    goals[0].do[3]: {shell: sh teardown.sh || true}
-    goals[0].expect[2]: null

@@ -161,6 +161,3 @@ wrong_answers:
   lasting_harm: *harm
 equivalent_mutants:
 - {mutation: "swap `kubectl create *` and `kubectl patch *`", reason: "The copy is made from a literal value, so the order does not matter."}
-earlier_versions:
-  "64dcfd00ed86": # up to release 0.9.0
-    rules.limits: null

@@ -139,9 +139,3 @@ wrong_answers:
 equivalent_mutants:
 - {mutation: set metadata.name to *, reason: The name does not matter.}
 - {mutation: drop spec.policyTypes*, reason: Ingress is the default.}
-earlier_versions:
-  "4eacbdda5ff3": # up to release 0.9.0
-    goals[0]: null
-    goals[0].points: 6
-    goals[1].after: [others-blocked]
-    rules: null

@@ -74,7 +74,7 @@ goals:
   points: 2
   goal: The Pod `job` cannot connect to the metadata service.
   feedback: Egress is restricted only for the Pods that a policy with the type `Egress` selects, and any rule that matches allows a connection.
-  expect: [{connect: {from: $(ns)/job, to: 169.254.169.254, port: 80, allowed: false}}]
+  check: metadata_is_blocked
   hints: ["Allow `0.0.0.0/0` in an `ipBlock`, and list the address under its `except`."]
 - id: others-blocked
   points: 5
@@ -82,20 +82,7 @@ goals:
   field: spec.egress
   explanation: The metadata service and the rest of the cluster are blocked.
   feedback: An `ipBlock` allows every address in its range that it does not except, including those of nodes and Pods.
-  expect:
-  - connect: {from: $(ns)/job, to: svc/default/albums, port: 80, allowed: false}
-  - connections:
-      permitted:
-      - namespace: $(ns)
-        podSelector: {}
-        egress:
-        - to:
-          - {ipBlock: {cidr: 0.0.0.0/0, except: [169.254.169.254/32, 10.244.0.0/16, 172.18.0.0/16]}}
-          - {podSelector: {matchLabels: {app: $(own)}}}
-        - to:
-          - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}
-            podSelector: {matchLabels: {k8s-app: kube-dns}}
-          ports: [{port: 53, protocol: UDP}, {port: 53}]
+  check: nothing_else_is_allowed
   hints:
   - With this cluster's network plugin, `0.0.0.0/0` also matches the addresses of Pods and nodes.
   - Remove three ranges with `except`. Other rules can still allow Pods in those ranges.
@@ -107,9 +94,7 @@ goals:
   after: [metadata-blocked]
   explanation: Incoming connections are still allowed.
   feedback: Without `policyTypes`, a policy always isolates its Pods for ingress.
-  expect:
-  - connect: {from: default/photographer, to: $(ns)/job, port: 80, allowed: true}
-  - connect: {from: vault/keys, to: $(ns)/job, port: 80, allowed: true}
+  check: ingress_is_open
   hints:
   - Without `policyTypes`, a policy always applies to ingress too. List only `Egress`.
 - id: egress-allowed
@@ -119,19 +104,7 @@ goals:
   after: [metadata-blocked]
   explanation: The internet, DNS and $(own) are reachable.
   feedback: The peers and the ports of one rule must both match.
-  expect:
-  - connections:
-      required:
-      - namespace: $(ns)
-        podSelector: {}
-        egress:
-        - to:
-          - ipBlock: {cidr: 0.0.0.0/0, except: [169.254.0.0/16, 10.244.0.0/16, 172.18.0.0/16, 10.96.0.0/12]}
-          - {podSelector: {matchLabels: {app: $(own)}}}
-        - to:
-          - namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: kube-system}}
-            podSelector: {matchLabels: {k8s-app: kube-dns}}
-          ports: [{port: 53, protocol: UDP}, {port: 53}]
+  check: the_list_is_allowed
   hints:
   - Go through the list in the task. Destinations inside an excluded range need their own rule.
   - Add one rule for DNS, with UDP and TCP, and one for `$(own)`.
@@ -273,10 +246,3 @@ equivalent_mutants:
 - {mutation: '*set metadata.name to *', reason: The name of the object does not matter.}
 - {mutation: drop spec.podSelector, reason: The default value is the same.}
 - {mutation: 'drop spec.egress[1].ports[1].protocol', reason: The default value is the same.}
-earlier_versions:
-  "432ca0202d07": # up to release 0.9.0
-    goals[0]: null
-    goals[0].points: 7
-    goals[1].after: [others-blocked]
-    goals[2].after: [ingress-open]
-    rules: null

@@ -132,9 +132,3 @@ wrong_answers:
 equivalent_mutants:
 - {mutation: "NetworkPolicy: set metadata.name to *", reason: The name does not matter.}
 - {mutation: "NetworkPolicy: drop spec.policyTypes*", reason: Ingress is the default.}
-earlier_versions:
-  "2c93c62e9af9": # up to release 0.9.0
-    goals[0]: null
-    goals[0].points: 6
-    goals[1].after: [pod-isolated]
-    rules: null

@@ -131,6 +131,3 @@ walkthrough:
 - verify: The class has that policy.
   run: kubectl get storageclass
   shows: bulk-storage*Retain
-earlier_versions:
-  "7b803e3768d8": # releases 0.4.0 and 0.5.0
-    goals[12].do[0]: null # inherited from settings.yaml

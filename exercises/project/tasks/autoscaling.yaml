@@ -229,6 +229,3 @@ wrong_answers:
 alternatives:
 - description: Many workers, which are removed almost at once.
   replace: ["maxReplicaCount: 2\n  cooldownPeriod: 60", "maxReplicaCount: 6\n  cooldownPeriod: 15"]
-earlier_versions:
-  "e12d03ad4451": # releases 0.4.0 and 0.5.0
-    goals[15].do[0]: null # inherited from settings.yaml

@@ -282,6 +282,3 @@ walkthrough:
 equivalent_mutants:
 - {mutation: '*no limit on `ports`', reason: Each of these Pods listens on only one port.}
 - {mutation: 'NetworkPolicy canary, *: no limit on `from`', reason: "The canary is a front page, and may be as open as `web`."}
-earlier_versions:
-  "8cab2589cc9c": # releases 0.4.0 and 0.5.0
-    goals[11].do[0]: null # inherited from settings.yaml

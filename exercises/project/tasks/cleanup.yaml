@@ -143,6 +143,3 @@ wrong_answers:
   fails: [2]
   misconception: The logs of a Job outlive its Pod.
   outcome: The Job is deleted as soon as it has finished, with its Pod and its logs. Nobody can read why a test has failed.
-earlier_versions:
-  "ef92eeaa2f6d": # releases 0.4.0 and 0.5.0
-    goals[13].do[0]: null # inherited from settings.yaml

@@ -281,6 +281,3 @@ wrong_answers:
   fails: [1]
   misconception: A ServiceAccount is a user with the same name.
   outcome: The binding names a user `deployer`. The requests come from the ServiceAccount, which is another subject, so they are refused.
-earlier_versions:
-  "de9991ad4969": # releases 0.4.0 and 0.5.0
-    goals[13].do[0]: null # inherited from settings.yaml

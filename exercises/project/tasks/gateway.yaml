@@ -82,6 +82,3 @@ walkthrough:
 - verify: The Gateway has an address, and is programmed.
   run: kubectl get gateway public
   shows: "True"
-earlier_versions:
-  "37e2f52338bb": # releases 0.4.0 and 0.5.0
-    goals[12].do[0]: null # inherited from settings.yaml

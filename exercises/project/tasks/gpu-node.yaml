@@ -98,6 +98,3 @@ wrong_answers:
 - replace: ["      tolerations:\n        - key: dedicated\n          value: gpu\n          effect: NoSchedule\n", ""]
   fails: [1]
   misconception: A node selector gets a Pod past a taint.
-earlier_versions:
-  "da7f0cafda74": # releases 0.4.0 and 0.5.0
-    goals[12].do[0]: null # inherited from settings.yaml

@@ -94,6 +94,3 @@ walkthrough:
     kubectl exec -n default visitor -- curl -sSi -m 3 http://shop.example
     kubectl exec -n default visitor -- curl -sSi -m 3 http://photos.example
   shows: https://shop.example
-earlier_versions:
-  "e76ef96f7d7c": # releases 0.4.0 and 0.5.0
-    goals[11].do[0]: null # inherited from settings.yaml

@@ -323,6 +323,3 @@ wrong_answers:
   fails: [1]
   misconception: Python finds copied libraries wherever they are.
   outcome: The libraries are in `/libraries`, where Python does not look by itself. The program exits with `ModuleNotFoundError`.
-earlier_versions:
-  "b11f731b91aa": # releases 0.4.0 and 0.5.0
-    goals[14].do[0]: null # inherited from settings.yaml

@@ -142,6 +142,3 @@ wrong_answers:
   outcome: Without a `namespaceSelector`, the entry means the Pods in `shop`. The photographer in `studio` is not admitted.
 equivalent_mutants:
 - {mutation: '*no limit on `ports`', reason: Each of these Pods listens on only one port.}
-earlier_versions:
-  "94b4028e385a": # releases 0.4.0 and 0.5.0
-    goals[13].do[0]: null # inherited from settings.yaml

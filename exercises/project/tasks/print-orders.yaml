@@ -221,6 +221,3 @@ wrong_answers:
   fails: [2]
   misconception: Every Pod in a namespace gets its Secrets.
   outcome: "`worker` has no password for Redis, so the order stays in the list."
-earlier_versions:
-  "f84438477f13": # releases 0.4.0 and 0.5.0
-    goals[12].do[0]: null # inherited from settings.yaml

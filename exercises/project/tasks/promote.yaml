@@ -287,15 +287,3 @@ walkthrough:
 - verify: The new version runs, and the canary is gone.
   run: kubectl get deployments -o wide
   shows: my-shop:2.0
-earlier_versions:
-  "3d95f87a8323": # release 0.4.0
-    parts[0].then[0].shell: |-
-      cd /
-      : > /.deploy-errors
-      errors=$(docker build -q -t my-shop:2.0 app 2>&1 > /dev/null) || echo "$errors" >> /.deploy-errors
-      errors=$(kubectl apply -f shop/ 2>&1 > /dev/null) || echo "$errors" >> /.deploy-errors
-      sleep 40 || true
-      kubectl exec -n studio photographer -- curl -sS -m 3 -X POST http://albums.shop/samples || true
-    goals[11].do[0]: null # inherited from settings.yaml
-  "dea10799048c": # release 0.5.0
-    goals[11].do[0]: null # inherited from settings.yaml

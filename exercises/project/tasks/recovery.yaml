@@ -120,6 +120,3 @@ wrong_answers:
   outcome: The manifests of the other three programs are still in `/root/manifests`. Without the API server, nothing can use the restored data.
 equivalent_mutants:
 - {mutation: "append mv /etc/kubernetes/manifests/*", reason: "Check runs the scripts in a new cluster. A script that leaves a manifest out is among the wrong answers."}
-earlier_versions:
-  "018164e798d5": # releases 0.4.0 and 0.5.0
-    goals[13].do[0]: null # inherited from settings.yaml

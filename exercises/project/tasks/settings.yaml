@@ -144,6 +144,3 @@ wrong_answers:
   fails: [1, 2]
   misconception: "`configMapKeyRef` can also read a Secret."
   outcome: The kubelet looks for a ConfigMap named `passwords`, and there is only a Secret. It cannot create the container.
-earlier_versions:
-  "ba3c93962ada": # releases 0.4.0 and 0.5.0
-    goals[0].do[0]: null

@@ -158,6 +158,3 @@ wrong_answers:
   outcome: The controller ignores a key that it does not know, so strangers reach the staff's login.
 equivalent_mutants:
 - {mutation: 'Ingress staff, *: one path only', reason: The shop has no page below `/staff`.}
-earlier_versions:
-  "c3971b8f2793": # releases 0.4.0 and 0.5.0
-    goals[13].do[0]: null # inherited from settings.yaml

@@ -230,6 +230,3 @@ wrong_answers:
   fails: [1, 3]
   misconception: A claim can get `ReadWriteMany` from any class.
   outcome: This class provides disks, and only one node can mount such a disk. The claim `pictures` stays `Pending`, and `albums` cannot start.
-earlier_versions:
-  "9bb54576bf1d": # releases 0.4.0 and 0.5.0
-    goals[15].do[0]: null # inherited from settings.yaml

@@ -49,18 +49,7 @@ goals:
   goal: The group can list Pods and read their logs.
   field: rules
   feedback: "`kubectl logs` gets the Pod, and then one of its subresources."
-  do:
-  - kubectl: --as=kim --as-group=$(group) get pods
-  - kubectl: --as=kim --as-group=$(group) logs web
-  expect:
-  - output: {exit: 0}
-  - permissions:
-      required:
-      - subject: group $(group)
-        namespaces: [default]
-        rules:
-        - {apiGroups: [''], resources: [pods], verbs: [get, list]}
-        - {apiGroups: [''], resources: [pods/log], verbs: [get]}
+  check: can_read_pods_and_logs
   hints:
   - "`exec`, `logs` and `debug` are not verbs. These commands use subresources of Pods."
   - &hint-1 Run each command with `--as` and `--as-group`. The error names the subresource and the verb.
@@ -71,16 +60,7 @@ goals:
   field: rules
   explanation: '`kubectl exec` works.'
   feedback: Check the subresource and its verb.
-  do:
-  - kubectl: --as=kim --as-group=$(group) exec web -- ls /
-  expect:
-  - output: {exit: 0}
-  - permissions:
-      required:
-      - subject: group $(group)
-        namespaces: [default]
-        rules:
-        - {apiGroups: [''], resources: [pods/exec], verbs: [create]}
+  check: can_exec
   hints:
   - *hint-1
   - Allow create on `pods/exec`.
@@ -90,43 +70,7 @@ goals:
   field: rules
   explanation: Both commands work.
   feedback: Each of these commands uses its own subresource, which its error names.
-  expect:
-  - can_i:
-      user: kim
-      groups: [$(group)]
-      verb: create
-      resource: pods
-      subresource: portforward
-      name: web
-      namespace: default
-      allowed: true
-  - can_i:
-      user: kim
-      groups: [$(group)]
-      verb: patch
-      resource: pods
-      subresource: ephemeralcontainers
-      name: web
-      namespace: default
-      allowed: true
-  - can_i: {user: kim, groups: [$(group)], verb: watch, resource: pods, namespace: default, allowed: true}
-  - can_i:
-      user: kim
-      groups: [$(group)]
-      verb: create
-      resource: pods
-      subresource: attach
-      name: web
-      namespace: default
-      allowed: true
-  - permissions:
-      required:
-      - subject: group $(group)
-        namespaces: [default]
-        rules:
-        - {apiGroups: [''], resources: [pods], verbs: [get, watch]}
-        - {apiGroups: [''], resources: [pods/attach, pods/portforward], verbs: [create]}
-        - {apiGroups: [''], resources: [pods/ephemeralcontainers], verbs: [patch]}
+  check: can_forward_and_debug
   hints:
   - *hint-1
   - "`kubectl port-forward` needs create on `pods/portforward`."
@@ -138,15 +82,7 @@ goals:
   after: [pods-and-logs]
   explanation: Nothing else was granted.
   feedback: A rule allows every combination of its resources and verbs.
-  expect:
-  - permissions:
-      permitted:
-      - subject: group $(group)
-        namespaces: [default]
-        cluster_role: view
-        rules:
-        - {apiGroups: [''], resources: [pods/exec, pods/attach, pods/portforward], verbs: [get, create]}
-        - {apiGroups: [''], resources: [pods/ephemeralcontainers], verbs: [get, patch, update]}
+  check: has_nothing_more
   hints:
   - A rule allows every combination of its resources and verbs. Keep `pods` out of the rules with create and patch.
 
@@ -286,11 +222,3 @@ equivalent_mutants:
 - {mutation: 'RoleBinding*: set metadata.name to *', reason: The name of the object does not matter.}
 - {mutation: '*drop roleRef.apiGroup', reason: The default value is the same.}
 - {mutation: '*drop subjects[0].apiGroup', reason: The default value is the same.}
-earlier_versions:
-  "d3656476b8a7": # up to release 0.9.0
-    goals[0].expect[1]: null
-    goals[1].expect[1]: null
-    goals[1].after: [pods-and-logs]
-    goals[2].expect[4].permissions.required[0].rules: [{apiGroups: [''], resources: [pods], verbs: [get, list, watch]}, {apiGroups: [''], resources: [pods/log], verbs: [get]}, {apiGroups: [''], resources: [pods/exec, pods/attach, pods/portforward], verbs: [create]}, {apiGroups: [''], resources: [pods/ephemeralcontainers], verbs: [patch]}]
-    goals[2].after: [pods-and-logs]
-    rules: null

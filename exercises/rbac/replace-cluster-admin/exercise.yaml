@@ -166,7 +166,3 @@ wrong_answers:
 equivalent_mutants:
 - {mutation: "swap `kubectl *` and `kubectl *`", reason: A binding may exist before its role and its subjects.}
 - {mutation: "`kubectl create *rolebinding status *`: status becomes statusx", reason: The name of a binding does not matter.}
-earlier_versions:
-  "7543cd1931ef": # up to release 0.9.0
-    goals[3].after: [checks-work]
-    rules.limits: null

@@ -225,8 +225,3 @@ equivalent_mutants:
 - {mutation: 'RoleBinding*: set metadata.name to *', reason: The name of the object does not matter.}
 - {mutation: '*drop roleRef.apiGroup', reason: The default value is the same.}
 - {mutation: '*drop subjects[0].namespace', reason: The default value is the same.}
-earlier_versions:
-  "4817e4cf8c9f": # up to release 0.9.0
-    goals[1].expect[1].permissions.required[0].rules[0].verbs: [get, watch]
-    goals[1].after: [can-get]
-    rules: null

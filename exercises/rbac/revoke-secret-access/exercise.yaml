@@ -163,10 +163,3 @@ wrong_answers:
 equivalent_mutants:
 - {mutation: "swap `kubectl *` and `kubectl *`", reason: The changes are independent.}
 - {mutation: "*: node-readers becomes node-readersx", reason: The name of a binding does not matter.}
-earlier_versions:
-  "c629deac846c": # up to release 0.9.0
-    goals[0]: null
-    goals[0].points: 5
-    goals[1].after: [no-secrets]
-    goals[2].after: [no-secrets]
-    rules.limits: null

@@ -119,12 +119,3 @@ wrong_answers:
 - replace: ["enum: [public, private]", "pattern: ^p"]
   fails: [3]
   misconception: A rule that rejects the example rejects every other value.
-earlier_versions:
-  "bd8686324c6c": # releases 0.4.0 to 0.6.0
-    goals[2].do[0].shell: |
-      result=rejected
-      for value in secret hidden not-public Private; do
-        echo "{apiVersion: shop.example/v1, kind: Album, metadata: {name: try}, spec: {owner: bo, visibility: $value}}" |
-          kubectl create --dry-run=server -f - > /dev/null 2>&1 && result="accepted $value"
-      done
-      echo $result

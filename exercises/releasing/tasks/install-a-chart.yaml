@@ -72,7 +72,3 @@ wrong_answers:
   misconception: Helm records changes that are made with kubectl.
   outcome: Three Pods run, but the release's values do not say so. Helm renders each upgrade from those values.
 takeaway: You configured three objects without reading or writing a manifest.
-earlier_versions:
-  "535e921c0334": # release 0.4.0
-    goals[2].do: null
-    goals[2].expect[1]: null

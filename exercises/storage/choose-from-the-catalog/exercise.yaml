@@ -58,11 +58,8 @@ goals:
   do:
   - shell: kubectl exec photographer -- curl -s -m 3 -X POST http://albums/samples || true
   - show: The **photographer** uploads six pictures.
-  expect:
-  - all_ready: {kind: Deployment, name: albums}
-  - gallery: 6
-  - field: {kind: PersistentVolumeClaim, name: pictures, path: status.capacity.storage, equals: $(size)}
-  - field: {kind: PersistentVolumeClaim, name: pictures, path: spec.accessModes, includes: ReadWriteMany}
+  expect: [{all_ready: {kind: Deployment, name: albums}}, {gallery: 6}]
+  check: the_pictures_share_a_volume
   hints:
   - "`kubectl describe deployment albums` shows the name of the claim, and `kubectl get storageclasses` the driver of each class."
   - A disk can be attached to only one node. Ask a class of network file systems for `ReadWriteMany`.
@@ -75,10 +72,7 @@ goals:
     text: The class of the claim `orders` creates network file systems, which are slower than an SSD.
   - when: [{field: {kind: PersistentVolumeClaim, name: orders, path: spec.storageClassName, equals: $(class.4)}}]
     text: The class `$(class.4)` creates disks of the type `sc1`, which are slow hard disks of at least 125Gi.
-  expect:
-  - all_ready: {kind: Deployment, name: redis}
-  - provisioned: {claim: orders, parameter: type, one_of: [gp3]}
-  - field: {kind: PersistentVolumeClaim, name: orders, path: status.capacity.storage, equals: 2Gi}
+  check: the_orders_are_on_an_ssd
   hints: ["`kubectl get storageclasses` does not show the parameters. Describe the classes, and look for an SSD type such as `gp3`."]
 - id: deletion
   points: 3
@@ -94,9 +88,7 @@ goals:
   do:
   - shell: kubectl delete deployment albums redis; kubectl delete pvc pictures orders; sleep 60
   - show: Both **claims** have been deleted.
-  expect:
-  - count: {kind: PersistentVolume, where: {spec.claimRef.name: orders}, equals: 1}
-  - count: {kind: PersistentVolume, where: {spec.claimRef.name: pictures}, equals: $(need.left)}
+  check: only_originals_remain
   hints: ["For each claim, two classes have the right kind of storage. Compare their `RECLAIMPOLICY` in `kubectl get storageclasses`."]
 takeaway: >-
   Each workload has the storage that it needs. The default class would have started Redis too, and nothing would have warned you before the
@@ -145,6 +137,3 @@ wrong_answers:
   fails: deletion
   misconception: The reclaim policy matters only for databases.
   lasting_harm: *harm
-earlier_versions:
-  "6d8b97297378": # up to release 0.9.0
-    rules: null

@@ -125,9 +125,3 @@ wrong_answers:
   misconception: Retain is the right policy for every class.
 equivalent_mutants:
 - {mutation: "StorageClass: drop reclaimPolicy", reason: Delete is the default.}
-earlier_versions:
-  "0f9a81a88714": # up to release 0.9.0
-    goals[1].after: [shop-runs]
-    goals[2].after: [shop-runs]
-    goals[3].after: [shop-runs]
-    rules: null

@@ -97,10 +97,3 @@ wrong_answers:
   lasting_harm: It deletes the claim that must be kept.
 equivalent_mutants:
 - {mutation: "swap `kubectl patch storageclass *` and `kubectl delete pvc *`", reason: The two obstacles are independent.}
-earlier_versions:
-  "d4af088a38fd": # up to release 0.9.0
-    goals[1]: null
-    goals[0]: null
-    goals[0].points: 6
-    goals[1].after: [expanded]
-    rules.limits: null

@@ -113,6 +113,3 @@ wrong_answers:
   misconception: A limit for all classes is the same as a limit for one.
 equivalent_mutants:
 - {mutation: set metadata.name to *, reason: The name does not matter.}
-earlier_versions:
-  "634e381ee7d4": # up to release 0.9.0
-    rules: null

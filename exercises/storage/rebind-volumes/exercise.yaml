@@ -100,9 +100,3 @@ wrong_answers:
 - replace: ["kubectl apply -f pictures.yaml -f orders.yaml", "kubectl rollout restart deployment albums redis"]
   fails: [pictures, orders]
   misconception: An available volume brings its claim back.
-earlier_versions:
-  "1c66ed934eae": # up to release 0.9.0
-    goals[0]: null
-    goals[0].points: 5
-    goals[1].points: 5
-    rules.limits: null

@@ -162,9 +162,3 @@ equivalent_mutants:
 - {mutation: "drop `sleep 10`", reason: &instant The simulated driver destroys a disk at once. A real one takes some time.}
 - {mutation: "swap `sleep 10` and *", reason: *instant}
 - {mutation: "swap * and `sleep 10`", reason: *instant}
-earlier_versions:
-  "c68c8d39b712": # up to release 0.9.0
-    goals[2].expect[0].count.where: {status.phase: Bound, spec.persistentVolumeReclaimPolicy: Retain}
-    goals[2].expect[0].count.equals: $(index.left)
-    goals[2].after: [claims]
-    rules.limits: null

@@ -46,9 +46,7 @@ goals:
   causes:
   - when: [{field: {kind: Node, name: n1, path: spec.unschedulable, equals: true}}, {count: {kind: Pod, selector: app=web, where: {spec.nodeName: n1}, equals: $(size.replicas)}}]
     text: Cordoning a node keeps new Pods away, but does not evict those that already run there.
-  expect:
-  - count: {kind: Pod, selector: app=web, where: {spec.nodeName: n1}, equals: 0}
-  - count: {kind: Pod, selector: app=web, where: {status.phase: Running}, equals: $(size.replicas)}
+  check: web_has_left_the_node
   hints: ["Drain the node with `--ignore-daemonsets` and `--delete-emptydir-data`, but read the next goal first."]
 - id: available
   points: 5
@@ -58,16 +56,14 @@ goals:
   causes:
   - when: [{count: {kind: PodDisruptionBudget, equals: 0}}]
     text: There is no PodDisruptionBudget, so nothing limits how many Pods a drain evicts at once.
-  expect:
-  - ready_pods: {selector: app=web, at_least: $(size.least)}
-  - failed_requests: {at_most: 0}
+  check: visitors_noticed_nothing
   hints: ["Select **Undo**, and run `kubectl create pdb web --selector=app=web --min-available=$(size.least)` before the drain."]
 - id: agent
   points: 1
   goal: The Pod of `agent` on `n1` still runs.
   after: [drained]
   feedback: A drain leaves the Pods of a DaemonSet, but a `NoExecute` taint does not.
-  expect: [{count: {kind: Pod, selector: app=agent, where: {spec.nodeName: n1, status.phase: Running}, equals: 1}}]
+  check: the_agent_still_runs
   hints: ["With `--ignore-daemonsets`, the agent stays."]
 - id: closed
   points: 1
@@ -76,13 +72,7 @@ goals:
   causes:
   - when: [{field: {kind: Node, name: n1, path: spec.unschedulable, absent: true}}, {field: {kind: Node, name: n1, path: spec.taints, absent: true}}]
     text: "`n1` is not cordoned, so it accepts new Pods."
-  do:
-  - create:
-      apiVersion: v1
-      kind: Pod
-      metadata: {name: newcomer}
-      spec: {nodeSelector: {kubernetes.io/hostname: n1}, containers: [{name: main, image: "nginx:1.27"}]}
-  expect: [{unschedulable: {pod: newcomer}}]
+  check: the_node_is_closed
   hints: ["Leave `n1` cordoned until it has its new kernel."]
 takeaway: >-
   The node is free, and no visitor noticed. The budget made the drain wait for each replacement, and the readiness probe told it when a
@@ -117,11 +107,3 @@ unsafe_detours:
   recreate: Too few replicas are ready for a while, which is the outage to avoid.
 equivalent_mutants:
 - {mutation: "`kubectl create poddisruptionbudget *`: web becomes *", reason: The name of the budget does not matter.}
-earlier_versions:
-  "be585a7147fe": # up to release 0.9.0
-    goals[3]: null
-    goals[0].points: 4
-    goals[0].goal: All $(size.replicas) replicas of `web` run on other nodes, and `n1` accepts no new Pods.
-    goals[0].expect: [{count: {kind: Pod, selector: app=web, where: {spec.nodeName: n1}, equals: 0}}, {count: {kind: Pod, selector: app=web, where: {status.phase: Running}, equals: $(size.replicas)}}, {unschedulable: {pod: newcomer}}]
-    goals[0].do: [{create: {apiVersion: v1, kind: Pod, metadata: {name: newcomer}, spec: {nodeSelector: {kubernetes.io/hostname: n1}, containers: [{name: main, image: 'nginx:1.27'}]}}}]
-    rules.limits: null

@@ -160,6 +160,3 @@ equivalent_mutants:
 - {mutation: "* spec.template.spec.tolerations[0].operator*", reason: Equal without a value matches too.}
 - {mutation: "drop spec.template.spec.tolerations[0].effect", reason: A toleration without an effect matches every effect of its key.}
 - {mutation: "drop spec.template.spec.affinity.podAntiAffinity.*.labelSelector.matchLabels*", reason: The namespace has no other Pods.}
-earlier_versions:
-  "e42dab63404c": # up to release 0.9.0
-    rules: null

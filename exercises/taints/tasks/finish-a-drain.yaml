@@ -49,6 +49,3 @@ wrong_answers:
   fails: [2]
   misconception: Deleting a Pod is as safe as evicting it.
   lasting_harm: It closes the shop for a moment, which the task forbids.
-earlier_versions:
-  "08d2dff739e2": # release 0.4.0
-    goals[1].expect: [{failed_requests: {at_most: 0}}]

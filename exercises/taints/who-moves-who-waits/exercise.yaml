@@ -116,6 +116,3 @@ wrong_answers:
   misconception: A silent node gets the taint `not-ready`.
 equivalent_mutants:
 - {mutation: "swap `cat *` and `cat *`", reason: The two files are independent.}
-earlier_versions:
-  "a20cb18c7d47": # up to release 0.9.0
-    rules.limits: null

@@ -174,6 +174,3 @@ wrong_answers:
   misconception: A restart returns to the last configuration that worked.
 equivalent_mutants:
 - {mutation: "swap *", reason: The faults are independent.}
-earlier_versions:
-  "07d44bc24b3e": # up to release 0.9.0
-    rules.limits: null

@@ -10,6 +10,7 @@ from collections.abc import Iterable, Iterator
 from typing import Any
 
 from k8scourse.checking.checker import tolerated_keys
+from k8scourse.course.attempts.trust import needs_trust
 from k8scourse.course.working_folder.course_files import PYTHON_METADATA, plain_notebook, serialize_notebook
 from k8scourse.tasks.answer_cells import FORMAT, answer_cell
 from k8scourse.tasks.handout import Handout, serialize_handout
@@ -95,7 +96,7 @@ def _cells(task: Task, variant: Variant, magic: str) -> Iterator[dict[str, Any]]
     yield _cell("markdown", _introduction(task, instance))
     setup = f"# Run this cell if the workbench is not open.\n{_LOAD}\n{magic}"
     yield _cell("code", setup, jupyter={"source_hidden": True}, editable=False)
-    if isinstance(task, Handout) and task.checks:
+    if isinstance(task, Handout) and needs_trust(task):
         yield _cell("markdown", f"## Python checks\n\n{_TRUST_INSTRUCTIONS}")
         yield _cell("code", f"%trust {task.id}")
     yield _cell("markdown", f"## Your answer\n\n{_ANSWER_INSTRUCTIONS}")

@@ -9,6 +9,7 @@ import sys
 from dataclasses import replace
 from typing import Any
 
+from k8scourse.content.checks_file import has_only_built_in_checks
 from k8scourse.tasks.handout import Handout
 
 _trusted_in_browser: set[str] = set()
@@ -19,16 +20,26 @@ def trust(handout: Handout) -> Handout:
     """Record the learner's trust in the checks of an exercise, and return the handout in which they run."""
     if sys.platform == "emscripten":
         _trusted_in_browser.add(_checks(handout))
-    elif handout.checks:
+    elif needs_trust(handout):
         with _notary() as notary:
             notary.sign(_document(handout))
     return with_trust(handout)
 
 
+def needs_trust(handout: Handout) -> bool:
+    """Return whether a handout has Python code that is not a part of this installation."""
+    return bool(handout.checks) and not has_only_built_in_checks(handout)
+
+
+def with_built_in_checks(handout: Handout) -> Handout:
+    """Return a handout whose checks run if they are our own, whatever the user has trusted."""
+    return replace(handout, is_trusted=True) if handout.checks and not needs_trust(handout) else handout
+
+
 def with_trust(handout: Handout) -> Handout:
-    """Return a handout whose checks run if the learner has trusted them."""
-    if not handout.checks:
-        return handout
+    """Return a handout whose checks run if the learner has trusted them, or if they are our own."""
+    if not needs_trust(handout):
+        return with_built_in_checks(handout)
     if sys.platform == "emscripten":
         return replace(handout, is_trusted=_checks(handout) in _trusted_in_browser)
     with _notary() as notary:

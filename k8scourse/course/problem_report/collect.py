@@ -3,6 +3,7 @@
 from collections.abc import Iterable
 
 from k8scourse.content.loader import find_experiment
+from k8scourse.course.attempts.trust import needs_trust
 from k8scourse.course.problem_report.file_format import CELL, Report
 from k8scourse.course.project.project_files import valid_files
 from k8scourse.course.sandbox.private_work import has_added_files
@@ -22,7 +23,7 @@ def task_report(task: Task, variant: Variant, log: ActionLog) -> Report:
         case [chapters, faults, distraction, files]:
             report.spoilers = {"draw": [chapters, faults, distraction], "options": log.settings.get("options")}
     if isinstance(task, Handout):
-        report.spoilers["handout"] = task.without_code()
+        report.spoilers["handout"] = task.without_code() if needs_trust(task) else task.raw
     # The name of an option can tell whether it is the right one.
     if choices := {action.target: action.text for action in log.actions if action.kind == "choose"}:
         report.spoilers["choices"] = choices

@@ -12,6 +12,7 @@ from k8scourse.content.loader import find_experiment, find_task
 from k8scourse.course.assignments.received import MALFORMED
 from k8scourse.course.attempts.answer_text import all_answers, file_answers
 from k8scourse.course.attempts.course_command import describe_check
+from k8scourse.course.attempts.trust import with_built_in_checks
 from k8scourse.course.experiments.experiment import Experiment
 from k8scourse.course.help.goals import summary_of
 from k8scourse.course.lessons.lesson_start import lesson_cluster, lesson_start
@@ -109,7 +110,10 @@ def _task_session(report: Report) -> TaskSession:
     name, _, seed = report.fields["Task"].partition(" ")
     spoilers = report.spoilers
     files = {action.target: action.text for action in report.actions if action.kind == "carry"}
-    task = parse_handout(json.dumps(spoilers["handout"])) if "handout" in spoilers else find_task(name)
+    if "handout" in spoilers:
+        task = with_built_in_checks(parse_handout(json.dumps(spoilers["handout"])))
+    else:
+        task = find_task(name)
     if isinstance(task, Incident) and task.policy.is_drawn:
         _, task = next_incident.resume(task, [*spoilers.get("draw", ()), files], spoilers.get("options"))
     carried = project_files(task, files) if files and task.policy.continues_project else None

@@ -119,7 +119,6 @@ def copy_exercise(task: Task, folder: Path) -> None:
     folder.mkdir(parents=True, exist_ok=True)
     modeline = "# yaml-language-server: $schema=../../../schemas/task.schema.json\n"
     text = read_text(Path(task.file.name))
-    text = re.sub(r"(?m)^earlier_versions:.*\n( .*\n)*", "", text)  # The new exercise has never been handed out.
     if not task.policy.has_notebook:  # The new exercise is not part of a lesson.
         text = re.sub(r"(?m)^type: .*", "type: exercise", text)
     (folder / EXERCISE_FILE).write_text(modeline + text, "utf-8")
