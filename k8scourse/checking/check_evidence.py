@@ -80,6 +80,7 @@ def _connection_evidence(check: object, cluster: Cluster | None) -> Evidence:
     if cluster and not check.allowed:
         reason = AnswerBackend(cluster).connect(check.source, check.target, check.port, check.protocol).reason
     sides = [side for _, own in check.evidence for side in own if side.allowed == check.allowed]
+    sides = [side for side in sides if "/" in side.pod] or sides  # Policies select only Pods.
     return Evidence(reason, _sentences([side.text for side in sides[:2]] or [check.headline]))
 
 

@@ -112,6 +112,10 @@ class GoalRunner:
         try:
             result = self._with_ruling(goal)
         except UndecidedCheckError as error:
+            part = self._assumed_at_start if error.problem.kind == "not simulated" else None
+            if part is not None and (refusal := self._refusal_of(part)):
+                self.failures[goal.id] = refusal
+                return failed_goal(self.instance, goal, refusal, self.final_state)
             self.undecided[goal.id] = error.problem
             return GoalResult(goal.id, "pending", goal.points, goal.feedback)
         end = self.ends.get(goal.id, self.final_state.cluster)

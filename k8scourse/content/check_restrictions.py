@@ -85,8 +85,12 @@ def _host_problem(node: ast.AST, own_names: set[str]) -> str:
     match node:
         case ast.Name(name) if name in _HOST_FUNCTIONS - own_names:
             return f"with `{name}`, an answer could get different results on different computers; {_USE_CLUSTER}"
-        case ast.Call(ast.Attribute(attr=name)) if name in _CLOCKS:
+        case ast.Call(ast.Attribute(attr=name)) | ast.Attribute(ast.Name("date" | "datetime"), name) if name in _CLOCKS:
             return f"`{name}()` reads the real time, so an answer could get different results; {_USE_CLUSTER}"
+        case ast.Call(ast.Attribute(attr="fromtimestamp"), [_], []) | ast.Call(
+            ast.Attribute(attr="astimezone"), [], []
+        ):
+            return "this uses the computer's time zone, so an answer could get different results; pass `datetime.UTC`"
     return ""
 
 

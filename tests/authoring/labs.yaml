@@ -367,9 +367,9 @@ autoscaler:
       spec: {scaleTargetRef: {apiVersion: apps/v1, kind: Deployment, name: web}, minReplicas: 2, maxReplicas: 5, targetCPUUtilizationPercentage: 50}
       EOF
       kubectl run load --image=busybox -- sh -c 'while sleep 1; do wget -qO- web; done'
+  - {"--port=80": "--port=80 --cluster-ip=None"}
   wrong:
   - {" --min=2": ""}
-  - {"--port=80": "--port=80 --cluster-ip=None"}
   - {"=50": "=50\nkubectl patch hpa web -p '{\"spec\":{\"behavior\":{\"scaleUp\":{\"selectPolicy\":\"Disabled\"}}}}'"}
 configuration:
   start: *web

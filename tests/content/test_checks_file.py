@@ -91,6 +91,7 @@ def test_the_version_changes_with_the_code_that_runs(tmp_path: Path, old: str, n
         ("def check(cluster):\n    open('a.yaml')", "2: .*`open`"),
         ("def check(cluster):\n    assert hash('a') % 2", "2: .*`hash`"),
         ("import datetime as dt\ndef check(cluster):\n    dt.date.today()", "3: .*real time"),
+        ("import datetime as dt\ndef check(cluster):\n    dt.datetime.fromtimestamp(0)", "3: .*time zone"),
         ("def check(cluster):\n    assert (False, 'No.')", "2: .*tuple never fails"),
         ("def check(cluster):\n    assert (pod for pod in [])", "2: .*generator never fails"),
         ("def check(cluster):\n    assert cluster.kubectl('get pod a'), 'No.'", "2: .*add `.ok`"),

@@ -84,7 +84,10 @@ def observation(case: Case, *, is_own_mistake: bool = False) -> str:
     # The tests of an incident are written to show only its symptom.
     if is_fault or (case.gives_away(text) and not case.shows_only_symptom):
         text = _symptom(failure)
-    return sentence(text if _names_test(failure) and case.goal.test else _where_observed(case) + text)
+    opening = "" if _names_test(failure) and case.goal.test else _where_observed(case)
+    if opening and isinstance(failure.found, FailedAssertion):  # Its message is a sentence of its own.
+        opening = f"{opening.removesuffix(', ')}: "
+    return sentence(opening + text)
 
 
 def _names_test(failure: Failure) -> bool:

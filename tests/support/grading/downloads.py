@@ -16,6 +16,7 @@ import yaml
 from k8scourse.cli.main import main
 from k8scourse.course.assignments.received import find_assignment
 from k8scourse.course.attempts.attempt import Attempt
+from k8scourse.course.attempts.trust import with_trust
 from k8scourse.course.transfer.open_assignment import open_assignment
 from k8scourse.grading.classroom.course import load_course
 from k8scourse.grading.classroom.roster import variant_for
@@ -98,7 +99,7 @@ def open_attempt(work: Path, task: str, name: str = "homework") -> Attempt:
     """Open an exercise of an assignment as its notebook does, in whose folder the kernel runs."""
     assignment = find_assignment(work, name)
     item = next(item for item in assignment.items if item.id == task)
-    handout = parse_handout(item.content)
+    handout = with_trust(parse_handout(item.content))
     (work / "notebooks").mkdir(exist_ok=True)
     (work / "course.json").touch()
     with chdir((work / assignment.path(item)).parent):
