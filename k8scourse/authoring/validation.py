@@ -248,7 +248,9 @@ class _Validator:
             return  # The other answers are mostly made from it, and would fail for the same reason.
         if not (self.is_thorough or self._includes_mutants):
             return
-        self.report.errors += walkthrough_errors(self.task, variant, self.solution)
+        # Unless the author has written one, the walkthrough only runs the solution again.
+        if self.solution.walkthrough or self._includes_mutants or self.report.variants == 1:
+            self.report.errors += walkthrough_errors(self.task, variant, self.solution)
         self.report.errors += cause_errors(self.task, variant)
         self.report.errors += hint_errors(self.task, variant)
         if self.report.variants == 1 and not self.report.errors:

@@ -103,7 +103,7 @@ def test_the_tutorial_adds_a_check_and_then_tries_varies_and_grades_the_exercise
     capsys.readouterr()
     assert run(TRY_ANSWER) == 0
     check, _, report = capsys.readouterr().out.partition("The report says:")
-    assert all("does not respond on port 8080" in text and "nothing listens" in text for text in (check, report))
+    assert "nothing listens" in check and re.search("does not respond on port 8080.\\s+.*nothing listens", report)
 
     edit("8080", "$(port)")
     edit("  check: survives_new_pods\n", r"\g<0>  hidden: true\n")
