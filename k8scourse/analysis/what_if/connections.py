@@ -29,10 +29,7 @@ def connection_probes(
     named = {(change.server, change.port) for change in broken}
     closed = {key: change for key, change in closed.items() if change.server not in dependencies.spare}
     yield [*broken, *(change for key, change in closed.items() if key not in named)]
-    if after.cluster.view.coverage and any(server[0] == "Service" for server, _ in closed):
-        for subject in after.pods:
-            if client := after.client(subject):
-                read_hidden_settings(after, subject, client)
+    _read_hidden_clients(after, closed.values())
     relabeled = {subject[1] for subject in after.pods if _has_other_labels(before, after, subject)}
     policed = relabeled | timeline.namespaces(*_POLICIES) | timeline.edited.get("namespaces", set())
     changed = policed.union(*(timeline.edited.get(resource, ()) for resource in (*_ROUTING, *RESOURCES.values())))
@@ -49,6 +46,13 @@ def connection_probes(
             yield comparison.unmatched_selectors(timeline.revision)
         for subject, client in comparison.losers():
             read_hidden_settings(before, subject, client)
+
+
+def _read_hidden_clients(after: Side, closed: Iterable[ConnectionChange]) -> None:
+    if after.cluster.view.coverage and any(change.server[0] == "Service" for change in closed):
+        for subject in after.pods:
+            if client := after.client(subject):
+                read_hidden_settings(after, subject, client)
 
 
 def _restricted(after: Side, namespaces: set[str], timeline: Timeline) -> set[str]:

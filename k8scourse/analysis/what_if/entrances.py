@@ -75,9 +75,7 @@ class Entrances:
     def _compare(self, request: Callable[[BaseCluster], list[RequestTrace]]) -> str:
         """Return why a request gets less far with the change, or ""."""
         new = min(request(self._after), key=_progress, default=None)
-        if _progress(new) is _Progress.SUCCESS:
-            return ""
-        if min(map(_progress, request(self._before)), default=_Progress.NOWHERE) <= _progress(new):
+        if _progress(new) is _Progress.SUCCESS or _progress(new) >= min(map(_progress, request(self._before) or [new])):
             return ""
         if new is None or new.why is None:
             return "It no longer has that address."
@@ -113,11 +111,11 @@ class Entrances:
         if is_simulated and not self._has_controller:
             yield "No Pod of its controller can serve."
         for url, backend in ingress_requests(ingress):
-            service = "Service", subject_of(ingress)[1], (backend.get("service") or {}).get("name", "")
+            service = "Service", subject_of(ingress)[1], backend.get("service", {}).get("name", "")
             # A real controller may serve an Ingress that has no class.
             request = cache(partial(_through_ingress, service, class_of(ingress) if controller is None else None))
             is_tested = bool(url) and is_simulated and any(request(url, side)[0].server for side in (before, after))
-            self.tested[service] = is_tested and self.tested.get(service, True)
+            self.tested[service] = all((is_tested, self.tested.get(service, True)))
             # The second request shows whether a rule still covers the pages below its path.
             for page in (url, f"{url.rstrip('/')}/page") if url else ():
                 new = request(page, after)[0]
@@ -128,7 +126,7 @@ class Entrances:
                 # An unknown program would seem to answer the requests that fall to it from a deleted rule.
                 if first and last and first.service == service[2] != last.service and first.rule != last.rule:
                     yield f"Another rule would send {page} to the Service {last.service} in place of {first.service}."
-            host = urlsplit(url).hostname or ""
+            host = urlsplit(url).netloc
             if has_own_certificate(before.view.informers, host) and not has_own_certificate(after.view.informers, host):
                 yield f"No Ingress would have a certificate for `{host}` any more."
 

@@ -166,7 +166,7 @@ class PolicyComparison:
                         continue
                     closed.append(ConnectionChange(CLIENTS, subject_of(service), port["port"], False, cause=cause))
         yield from (change for change in dict.fromkeys(closed) if (change.server, change.port) not in reported)
-        doubtful = {service for service in doubtful if not tested.get(service)}
+        doubtful -= set(filter(tested.get, tested))
         for pods in self._after.pods.values():
             if pods and doubtful:
                 doubtful -= {address.server for address in dependencies.of(self._after, pods[-1])} - tested.keys()

@@ -85,7 +85,7 @@ def _worst(impact: Impact) -> str:
     if impact.connections or impact.permissions:
         return f"{'Connections' if impact.connections else 'Permissions'} would change."
     limit = ", if the assumptions below hold" if impact.notes else ""
-    data = " The data below may be lost." if impact.lost_data else ""
+    data = " The data below may be lost." * bool(impact.lost_data)
     return f"No workload would lose capacity, a connection, a permission or a volume{limit}.{data}"
 
 

@@ -68,7 +68,7 @@ class Caveats:
         except UnknownResourceError:
             return handler(request)
         before = self._informers.get(resource.group_resource, info.name, info.namespace if resource.namespaced else "")
-        if info.verb == "create" and not info.subresource and (unknown := self._unknown_name(request, resource)):
+        if unknown := self._unknown_name(request, resource):
             return declined(unknown)
         response = handler(request)
         notes = []
@@ -82,7 +82,7 @@ class Caveats:
         elif request.method == "GET":
             response = replace(response, unknown=self._unknown_about_read(request, resource, response))
             notes = list(self._of_read(info, resource, response))
-            if not info.name and (left_out := self._coverage.unknown_object(resource.group_resource, info.namespace)):
+            if left_out := self._left_out_of_list(info, resource):
                 response = replace(response, left_out=left_out)
                 notes.append(f"The list lacks {left_out.name}, which was left out of the copy as invalid.")
         elif response.code == HTTPStatus.NOT_FOUND and info.name:
@@ -142,9 +142,13 @@ class Caveats:
             notes.append(IPV6_NOTE)
         return notes
 
+    def _left_out_of_list(self, info: RequestInfo, resource: ResourceInfo) -> Unknown | None:
+        return None if info.name else self._coverage.unknown_object(resource.group_resource, info.namespace)
+
     def _unknown_name(self, request: Request, resource: ResourceInfo) -> Unknown | None:
         """Return why it is unknown whether the name of a new object is free."""
-        if resource.group_resource not in self._coverage.damaged:
+        is_new = request.info.verb == "create" and not request.info.subresource
+        if not is_new or resource.group_resource not in self._coverage.damaged:
             return None
         try:
             name = get_path(parse_body(request.body), "metadata.name")
