@@ -4,7 +4,7 @@ import ast
 import re
 from collections import Counter
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from k8scourse.api import Cluster
@@ -33,6 +33,7 @@ from k8scourse.checking.starting_state import BrokenTaskError, correct_options
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.session.actions import Action, format_log
 from k8scourse.tasks.answer_cells import as_answers
+from k8scourse.tasks.handout import parse_handout, serialize_handout
 from k8scourse.tasks.model import CHECKS_FILE, Task
 from k8scourse.tasks.restrictions import EXTRAS
 from k8scourse.tasks.solution import Solution, WrongAnswer
@@ -55,7 +56,7 @@ _ASSERT_FIRST = (
 _ASSERT_RESULT = "Correct the command. If it is meant to fail, write: assert not cluster.kubectl(...).ok"
 _NAME_IT = (
     "If that is an image or a program which learners are meant to use, write its name in `task` or in a goal's "
-    "sentence. It then counts as the task's own, and is taken to work."
+    "sentence. Check then takes it to work."
 )
 _SEEDS = 200
 _WEAKER_REMEDY = "add a goal that tests the behavior which it lacks"
@@ -393,6 +394,8 @@ class _Validator:
             problem = "has a command that fails; if it should, add `# fails`"
         elif exemptions and answer is self.solution.solution:
             problem = "makes a change about which learners would get a remark"
+        elif undecided := self._undecided_in_handout(variant, answer):
+            problem, result = "gets no verdict in a learner's Check", undecided
         else:
             self.report.right_answers += 1
             return True
@@ -401,6 +404,15 @@ class _Validator:
             remedies += f"\n{_NAME_IT}"
         self._add_error(f"{words} {problem}\n{result}{remedies}")
         return False
+
+    def _undecided_in_handout(self, variant: Variant, answer: Any) -> TaskResult | None:
+        """Return the result of Check if the solution uses an unknown image or program that learners are not told."""
+        if not (self.is_own and self.task.policy.has_notebook and answer is self.solution.solution):
+            return None
+        handout = replace(parse_handout(serialize_handout(self.task, variant)), is_trusted=True)
+        answers = as_answers(self.task, answer, variant)
+        result = check_answer(handout, handout.variant(SELF_STUDY), answers, phases=PHASES[:1])
+        return result if result.problem and result.problem.kind == "not simulated" else None
 
     def _check_wrong_answer(self, variant: Variant, wrong: WrongAnswer) -> None:
         result = self._check(variant, wrong.answer)

@@ -83,6 +83,7 @@ def test_one_decision_covers_equal_changes_and_a_refusal_costs_exactly_the_penal
 
     decide(course, "bob", "refuse")
     assert course.grade("--give-out-answers") == {**grades, "ada": "3.5", "bob": "3.5"}
+    assert "you have refused the change" in course.column("changed-grades.csv", "learner", "why")["ada"]
     assert "The instructor has refused this change" in Path("grades/homework/reports/ada.html").read_text()
 
 
