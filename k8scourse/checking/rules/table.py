@@ -116,5 +116,5 @@ def find_violations(footprint: Footprint, *moments: When, strict: bool) -> Itera
                 violations += rule.each(comparison)
         for violation in filterfalse(footprint.is_respelling, violations):
             harm = violation.harm or rule.harm
-            flags = {"is_observed": rule.is_observed, "is_extra": rule.is_extra, "is_guess": rule.is_guess}
-            yield violation._replace(rule=rule.name, harm=harm, **flags)
+            violation = violation._replace(rule=rule.name, harm=harm, is_observed=rule.is_observed)
+            yield violation._replace(is_extra=rule.is_extra, is_guess=rule.is_guess)
