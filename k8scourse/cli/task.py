@@ -221,6 +221,11 @@ def _check_tasks(files: Sequence[Path], variants: int | None, out: TextIO, *, is
     return _print_reports(reports(), len(files), out)
 
 
+def validate(tasks: Sequence[Task], variants: int, out: TextIO) -> int:
+    """Validate tasks with the mutants of every variant, print the results, and return 1 if one fails."""
+    return _print_reports((_report(task, variants, is_quick=False) for task in tasks), len(tasks), out)
+
+
 def _print_reports(reports: Iterable[str], total: int, out: TextIO) -> int:
     bad = 0
     for report in _with_progress(reports, total, out):
