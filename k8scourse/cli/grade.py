@@ -23,11 +23,11 @@ from k8scourse.grading.classroom.policy import (
     InvalidExtensionError,
 )
 from k8scourse.grading.classroom.roster import InvalidRosterError, Learner
-from k8scourse.grading.execution.batch import GradingPool, entries_of, grade_class
+from k8scourse.grading.execution.batch import GradingPool, entries_of, grade_class, is_logged
 from k8scourse.grading.execution.cache import FILE as RESULTS
 from k8scourse.grading.execution.cache import SqliteResultCache
 from k8scourse.grading.execution.grade_log import FILE, GradeLog
-from k8scourse.grading.execution.grader import Grader, GradingEntry
+from k8scourse.grading.execution.grader import Grader, GradingEntry, needs_explanation
 from k8scourse.grading.execution.workers import WorkerClosedError, WorkerPool, WorkerStartError
 from k8scourse.grading.grade_sheet import GradeSheet, InvalidSheetError
 from k8scourse.grading.gradebook import history
@@ -248,7 +248,7 @@ def _grade_entries(
         entries, attention = gradebook.date_uploads(entries, job.rules, received, dry_run=args.dry_run)
         is_given_out = args.give_out_answers or gradebook.are_answers_out(job.assignment.name, job.grader.items)
         embargo = Embargo.of(entries, job.rules, history.clock(), is_given_out=is_given_out)
-        job = replace(job, grader=replace(job.grader, informed=embargo.informed))
+        job = replace(job, grader=replace(job.grader, informed=embargo.informed, postpones_search=True))
         _grade_with_progress(job.grader, entries, grade_log, pool, jobs)
         graded = grade_log.read([entry.learner.id for entry in entries])
         if (rulings := carried_over(job.grader.rulings, gradebook, graded)) != job.grader.rulings:
@@ -261,7 +261,6 @@ def _grade_entries(
             _grade_with_progress(job.grader, entries, grade_log, pool, jobs)
         outputs = Outputs(job.out, job.grader.items, entries, grade_log, gradebook, embargo)
         author = current_author(args.author, args.reason)
-        update = outputs.raw_scores(), outputs.people, outputs.exercises, author, job.rules
         if _graded_before(job) and not gradebook.has_grades(list(outputs.titles)):
             problem = "the gradebook has no record of the previous run, so earlier attempts and releases do not count"
             attention[problem] = ["restore it from a backup if you need them"]
@@ -270,17 +269,33 @@ def _grade_entries(
         }
         audit = GradeAudit(job.assignment, hand_ins)
         grade_again = partial(_graded_again, job.grader, pool)
-        write = partial(gradebook.write, *update, review=audit.review, grade_again=grade_again)
+        write = partial(
+            gradebook.write,
+            people=outputs.people,
+            exercises=outputs.exercises,
+            author=author,
+            rules=job.rules,
+            review=audit.review,
+            grade_again=grade_again,
+        )
         if args.dry_run:
-            print_changes(write(dry_run=True), outputs.people, out)
+            print_changes(write(outputs.raw_scores(), dry_run=True), outputs.people, out)
             print("nothing was changed; to apply the changes, rerun without --dry-run", file=out)
         else:
             unreported = UnreportedChanges(job.out, gradebook)
-            write()
+            write(outputs.raw_scores())
+            folder.claim([*output_names(entries), *lms_file_names(entries, job.sheet)])
+            if unexplained := _unexplained(job.grader, entries, grade_log):
+                outputs.write_final_grades()
+                print(
+                    f"wrote {job.out / FINAL_GRADES_FILE}; looking for the fixes of the mistakes", file=out, flush=True
+                )
+                searching = replace(job.grader, postpones_search=False)
+                _grade_with_progress(searching, unexplained, grade_log, pool, jobs, "Looking for fixes")
+                write(outputs.raw_scores())  # A worker that was stopped in only one of the passes changes a grade.
             if embargo.are_answers_out:
                 gradebook.give_out_answers(job.assignment.name, outputs.exercises, outputs.raw_scores(), author)
             changes = unreported.of(outputs.titles)
-            folder.claim([*output_names(entries), *lms_file_names(entries, job.sheet)])
             write_changes(job.out, changes, outputs.scores_and_grades(), outputs.people)
             with pool.borrow() as worker:
                 attention |= outputs.run_attention(partial(job.grader.evaluate, call=worker.call))
@@ -346,16 +361,39 @@ def _graded_before(job: GradingJob) -> bool:
 
 
 def _grade_with_progress(
-    grader: Grader, entries: Sequence[GradingEntry], grade_log: GradeLog, pool: GradingPool, jobs: int
+    grader: Grader,
+    entries: Sequence[GradingEntry],
+    grade_log: GradeLog,
+    pool: GradingPool,
+    jobs: int,
+    activity: str = "Grading",
 ) -> None:
+    if grader.postpones_search:  # Grades that already have their fixes must keep them.
+        entries = [entry for entry in entries if not _has_fixes(grader, entry, grade_log)]
     working = grade_class(grader, entries, grade_log, pool, jobs, keep=True)
     try:
-        for _ in with_progress(working, len(entries)):
+        for _ in with_progress(working, len(entries), activity):
             pass
     except KeyboardInterrupt:
         working.close()
         print("interrupted; run the command again to continue", file=sys.stderr)
         raise
+
+
+def _has_fixes(grader: Grader, entry: GradingEntry, grade_log: GradeLog) -> bool:
+    searching = replace(grader, postpones_search=False)
+    return entry.learner.id in grader.informed and is_logged(searching, entry, searching.key(entry), grade_log)
+
+
+def _unexplained(grader: Grader, entries: Sequence[GradingEntry], grade_log: GradeLog) -> list[GradingEntry]:
+    """Return the learners who get the answers, and whose lost points still need the search for a fix."""
+    unexplained = []
+    for entry in entries:
+        records = grade_log.read([entry.learner.id] if entry.learner.id in grader.informed else [])
+        has_losses = any(needs_explanation(grade) for one in records for grade in (*one.earlier, *one.grades))
+        if has_losses and not _has_fixes(grader, entry, grade_log):
+            unexplained.append(entry)
+    return unexplained
 
 
 def _create_pool(args: argparse.Namespace, learners: int) -> tuple[GradingPool, int]:

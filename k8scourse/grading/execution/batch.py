@@ -110,8 +110,7 @@ def grade_class(
     waiting: list[tuple[GradingEntry, str]] = []
     for entry in entries:
         key = grader.key(entry)
-        previous = next(grade_log.read([entry.learner.id]), None)
-        if grade_log.has(entry.learner.id, grader.with_rulings(key, previous)):
+        if is_logged(grader, entry, key, grade_log):
             yield entry
         else:
             waiting.append((entry, key))
@@ -126,6 +125,12 @@ def grade_class(
         pool.shutdown(cancel_futures=True)
         if not keep_workers:
             workers.close()
+
+
+def is_logged(grader: Grader, entry: GradingEntry, key: str, grade_log: GradeLog) -> bool:
+    """Return whether the grade log has the grades of an entry with that `Grader.key`, under the present rulings."""
+    previous = next(grade_log.read([entry.learner.id]), None)
+    return grade_log.has(entry.learner.id, grader.with_rulings(key, previous))
 
 
 def _grade_pending(

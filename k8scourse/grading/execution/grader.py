@@ -10,7 +10,7 @@ from collections.abc import Callable, Iterable, Mapping, Sequence
 from contextlib import suppress
 from dataclasses import dataclass, field, replace
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import Any, Literal, NamedTuple
 
 from k8scourse import __version__
 from k8scourse.checking.answers import MAX_ANSWER_LENGTH
@@ -112,6 +112,8 @@ class Grader:
     """The tasks and questions that were handed out, and whose answers are ignored."""
     informed: frozenset[str] = frozenset()
     """The learners who get the answers. Only their explanations withhold nothing, and need the search for a fix."""
+    postpones_search: bool = False
+    """Whether to leave their grades without any explanation, so that the class's grades can be saved first."""
     rulings: CourseRulings = field(default_factory=dict)
 
     @property
@@ -132,11 +134,17 @@ class Grader:
             records = [[one.seed, repr(task.assigned.get(one.seed))] for one in self.variants(task, entry.learner)]
             graded.append([task.id, task.grading_digest, records, task.id in self.regrade])
         graded += [[question.id, question.version] for question in self.questions]
-        graded += [sorted(self.dropped_faults), sorted(self.omitted), entry.learner.id in self.informed]
+        graded += [sorted(self.dropped_faults), sorted(self.omitted), self.explanations_for(entry)]
         typed = submission.typed_names if submission else ()
         owner = [entry.learner.id, entry.on_roster, entry.doubts, typed, entry.learner.team, entry.standing]
         owner += entry.foreign_uploads
         return digest([build_id(), self.max_steps, self.known, owner, graded, files])
+
+    def explanations_for(self, entry: GradingEntry) -> Literal["evidence", "none", "fixes"]:
+        """Return how much a learner's failed goals get."""
+        if entry.learner.id not in self.informed:
+            return "evidence"
+        return "none" if self.postpones_search else "fixes"
 
     def with_rulings(self, key: str, record: LearnerGrades | None) -> str:
         """Add the rulings on the cases that grading has met to a `key`, so that no other ruling outdates *record*."""
@@ -401,10 +409,11 @@ class _Grading:
     def _explained(self, task: Task, attempt: SubmittedAttempt, grade: Grade) -> Grade:
         """Add the diagnosis of each failed goal, and the mistakes. If that fails, the grade stands without them."""
         scored = grade.result
-        if scored is None or scored["earned"] == scored["points"] or _is_undecided(scored):
+        explanations = self.grader.explanations_for(self.entry)
+        if scored is None or explanations == "none" or not needs_explanation(grade):
             return grade
         checked = task if scored["version"] == task.version else at_version(task, scored["version"])
-        reveals = self.entry.learner.id in self.grader.informed
+        reveals = explanations == "fixes"
         answers = attempt.answers
         reply = self.grader.evaluate(checked, attempt.variant, answers, self._call, explains=True, reveals=reveals)
         if "error" in reply:
@@ -583,6 +592,12 @@ class _Grading:
 def _rulings_on(task: Task, cases: Iterable[str], rulings: CourseRulings) -> dict[str, bool | None]:
     """Return whether each case is accepted, or None if it has no ruling."""
     return {case: rulings[task.id, case].is_accepted if (task.id, case) in rulings else None for case in cases}
+
+
+def needs_explanation(grade: Grade) -> bool:
+    """Return whether an answer was checked and has lost points."""
+    result = grade.result
+    return result is not None and result["earned"] != result["points"] and not _is_undecided(result)
 
 
 def _is_undecided(result: Mapping[str, Any]) -> bool:

@@ -106,9 +106,13 @@ class Outputs:
     def write(self) -> str:
         """Write tables and reports, and return the digest of the raw scores. Raises OSError or GradebookError."""
         write_answers(self.folder / ANSWERS_FILE, self.raw_scores(), self.people)
-        write_final_grades(self.folder / FINAL_GRADES_FILE, self.marks(), self.people, list(self.titles))
+        self.write_final_grades()
         self._write_reports(self.folder / REPORTS)
         return write_jsonl(self.folder / JSONL_FILE, self.raw_scores())
+
+    def write_final_grades(self) -> None:
+        """Write the table of final grades, which needs no explanation. Raises OSError or GradebookError."""
+        write_final_grades(self.folder / FINAL_GRADES_FILE, self.marks(), self.people, list(self.titles))
 
     def _write_reports(self, folder: Path) -> None:
         folder.mkdir(exist_ok=True)

@@ -178,3 +178,20 @@ def test_no_fix_is_sought_and_nothing_is_named_while_late_work_earns_points(cour
         course.grade()
         report = sent("ada")
         assert ["RoleBinding" in report.partition("All exercises")[0], FIX in report, bool(searches)] == [is_out] * 3
+
+
+def test_all_grades_are_on_disk_before_the_first_search_and_no_search_is_repeated(course, monkeypatch) -> None:
+    def search_later(*arguments):
+        seen.append(course.column("final-grades.csv", "learner", "earned"))
+        return search(*arguments)
+
+    seen = []
+    search = explainer.search
+    monkeypatch.setattr(explainer, "search", search_later)
+    # No other test has these answers, whose explanations this process would remember.
+    manifests = {name: course.manifest(name, 1).replace("main", f"on-disk-{name}") for name in ("ada", "bob")}
+    course.submit({f"{name}/place.yaml": text.encode() for name, text in manifests.items()})
+    grades = course.grade(GIVE_OUT)
+    assert seen == [grades] * 2
+    grade_log = Path("grades/homework/journal.jsonl").read_bytes()
+    assert course.grade() == grades and Path("grades/homework/journal.jsonl").read_bytes() == grade_log
