@@ -327,8 +327,10 @@ def test_the_demo_has_mostly_final_grades_and_two_reasons_for_a_pending_one() ->
     rows = list(csv.DictReader(Path("demo/grades/homework/final-grades.csv").read_text().splitlines()))
     assert [row["state"] for row in rows] == [*["final"] * 6, "pending", "pending", "not due", "excused"]
     assert [row[OWN] for row in rows[:8]] == ["10", "6", "8", "10", "10", "10", "10", ""]
-    withheld, *pending = Path("demo/grades/homework/attention.txt").read_text().splitlines()
-    assert "can still hand in" in withheld and withheld.endswith(": ivo")
+    reports = {path.stem: path.read_text("utf-8") for path in Path("demo/grades/homework/reports").iterdir()}
+    assert [name for name, report in reports.items() if "only what Check shows" in report] == ["ivo"]
+    assert "With this change" in reports["emi"]
+    pending = Path("demo/grades/homework/attention.txt").read_text().splitlines()
     assert [line.startswith("ATTENTION: pending") for line in pending] == [True, True]
 
 

@@ -25,6 +25,7 @@ from k8scourse.tasks.model import Task
 from k8scourse.views.drawing.markup import fragment
 
 _MAX_NAMES = 8
+_MAX_EQUAL = 3
 _KEYS = (
     ("Enter", "next field, then save"),
     ("f", "full points"),
@@ -162,8 +163,10 @@ def _status(review: AssignmentReview, answer: Answer) -> Iterator[Html]:
         )
     yield from (element("p", prose(text), class_="warning") for text in reasons if text)
     if equal := review.equal_answers(answer):
-        others = [element("li", display_name(other.person), f": {_given_points(other)}") for other in equal]
-        yield element("div", element("p", "These learners wrote the same:"), element("ul", others), class_="equal")
+        listed = sorted(equal, key=lambda other: other.override.earned is None)[:_MAX_EQUAL]
+        others = [element("li", display_name(other.person), f": {_given_points(other)}") for other in listed]
+        rest = element("li", f"{len(equal) - len(listed)} more") if len(equal) > len(listed) else None
+        yield element("div", element("p", "These learners wrote the same:"), element("ul", others, rest))
     facts = [f"−{points:g}: {reason}" for reason, points in review.losses(answer.place).items()]
     facts += final.notes
     if final.earned is None and (check := review.own_check(answer.place)) and set(check.goals) != {None}:

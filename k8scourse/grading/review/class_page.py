@@ -141,7 +141,7 @@ def _group(site: Site, results: ClassResults, group: Group, comment: GroupCommen
     address = {"task": group.task.id, "mistake": group.mistake.key}
     show = element("a", "▶ Show the class", href=site.url("show", **address), class_="primary")
     form = _comment_form(site.url("statistics", **address), group.learners, comment)
-    headline = comment.headline or group.headline
+    headline = comment.headline or group.title
     goal = None if group.goal in headline else [" · ", group.goal_label, prose(group.goal)]
     return element(
         "li",
@@ -221,7 +221,7 @@ def _goals(results: ClassResults, comments: Mapping[Group, GroupComment]) -> Htm
         reasons: list[Child] = []
         for key, count in keys.most_common():
             group = groups[goal.task.id, key]
-            link = element("a", prose(comments[group].headline or group.headline), href=f"#{group.anchor}")
+            link = element("a", prose(comments[group].headline or group.title), href=f"#{group.anchor}")
             reasons.append(element("li", element("b", count), " ", link))
         rows[goal.task].append(_goal_row(goal, reasons))
     tables = [table(task.title, ("Goal", *_PLACES.values()), own) for task, own in rows.items()]

@@ -129,6 +129,7 @@ class Group:
 
     Attributes:
         headline: What is true of all of them, without names.
+        has_one_learners_values: Whether the headline has those in place of its gaps.
         wrong_answers: The positions of the author's wrong answers that fail in that way too.
         shown: Only the largest groups have an example before it is asked for.
     """
@@ -137,8 +138,14 @@ class Group:
     mistake: Mistake
     occurrences: list[Occurrence] = field(default_factory=list)
     headline: str = ""
+    has_one_learners_values: bool = False
     wrong_answers: list[int] = field(default_factory=list)
     shown: Shown | None = None
+
+    @property
+    def title(self) -> str:
+        """The headline as its row shows it."""
+        return f"For example: {self.headline}" if self.has_one_learners_values else self.headline
 
     @property
     def anchor(self) -> str:
@@ -290,7 +297,8 @@ class Survey:
         seed = clearest.story.work.grade.variant
         text = common_wording([one.text for one in group.occurrences])
         if text.count("…") > _MAX_GAPS and "…" not in clearest.text:
-            text = f"For example: {clearest.text}"
+            text = clearest.text
+            group.has_one_learners_values = True
         if text and group.mistake.kind != "choice":
             text = self._ask(group.task, seed, {"log": clearest.state.log, "text": text}).get("text", "")
             names = NameFilter(self._names_typed(group.occurrences), given_text(group.task, group.task.variant(seed)))

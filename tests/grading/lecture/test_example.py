@@ -1,6 +1,7 @@
 """A slide has the learner's lines, the evidence, and a tested fix."""
 
 import re
+from pathlib import Path
 
 import pytest
 
@@ -11,6 +12,7 @@ from k8scourse.grading.lecture.mistakes import mistakes_of, replayed
 from k8scourse.grading.lecture.studies import study
 from k8scourse.tasks.answer_cells import as_answers
 from k8scourse.tasks.variants import SELF_STUDY
+from tests.support.grading.classes import write
 
 pytestmark = pytest.mark.slow
 
@@ -26,8 +28,16 @@ kubectl apply -f pod.yaml # Joerg's try
 """
 
 
-def example_of(name: str, answer: str) -> Example:
-    task = find_task(name)
+CPU_REQUEST = {
+    "kind": "Deployment",
+    "name": "web",
+    "path": "spec.template.spec.containers[0].resources.requests.cpu",
+    "equals": "100m",
+}
+
+
+def example_of(name: str, answer: str, root: Path | None = None) -> Example:
+    task = find_task(name, root)
     variant = task.variant(SELF_STUDY)
     session = replayed(task, variant, log_of(task, variant, as_answers(task, answer, variant)))
     example = build_example(session, mistakes_of(explainer_of(session).compared)[0].key)
@@ -79,3 +89,25 @@ kubectl apply -f class.yaml
 """
     example = example_of("storage/cheap-disks", script)
     assert "parameters: {type: gp3}" in lines(example["done"], "removed")
+
+
+def test_only_the_lines_that_the_fix_replaces_are_marked() -> None:
+    example = example_of("concepts/pod-from-nothing", POD)
+    assert lines(example["done"], "decisive") == lines(example["fix"], "removed")
+
+
+def test_the_fix_is_the_solutions_command_if_that_is_shorter_than_a_patch(tmp_path) -> None:
+    task = {
+        "title": "Requests",
+        "type": "exercise",
+        "minutes": 5,
+        "objectives": ["Set a request."],
+        "task": "Let `web` request a tenth of a core.",
+        "setup": [{"kubectl": "create deployment web --image=nginx"}],
+        "parts": [{"type": "shell"}],
+        "goals": [{"id": "cpu", "points": 1, "goal": "It does.", "expect": [{"field": CPU_REQUEST}]}],
+        "solution": "kubectl set resources deployment web --requests=cpu=100m",
+    }
+    write(tmp_path / "own/requests/exercise.yaml", task)
+    example = example_of("own/requests", "kubectl label deployment web cpu=100m", tmp_path)
+    assert lines(example["fix"], "added") == [f"$ {task['solution']}"]

@@ -96,7 +96,7 @@ def test_a_groups_report_has_nothing_that_a_member_sent_or_was_told_alone(course
     Path("submissions/homework/ada/by-email.ipynb").write_bytes(course.notebook("ada"))
     course.grade()
     course.run("gradebook", "points", "bob", PLACE_ID, "2", "--comment", "See me.", "--reason", "appeal")
-    course.grade()
+    course.grade("--give-out-answers")
     assert course.column("moodle-grades.csv", "Grade", "Feedback comments") == {"3": "", "2": "See me."}
     with zipfile.ZipFile("grades/homework/moodle-feedback.zip") as archive:
         page = archive.read("Red_7_assignsubmission_file/feedback.html").decode()
