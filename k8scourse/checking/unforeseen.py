@@ -32,7 +32,9 @@ def violation_notes(
         doubted.append(replace(violation_note(violation), case=case, doubt=violation.text, commands=typed))
     texts = [violation.text for violation in unforeseen]
     earlier = earlier_case("rules", texts, runner.work.checkpoint.footprint.edits, runner.variant, subjects)
-    doubted[0] = replace(doubted[0], changes=net_change(edits), earlier_case=earlier)
+    subjects = {violation.subject for violation in unforeseen}
+    in_question_first = sorted(edits, key=lambda edit: object_id(edit.original or edit.written or {}) not in subjects)
+    doubted[0] = replace(doubted[0], changes=net_change(in_question_first), earlier_case=earlier)
     ruling = runner.effort.ruling_on(case)
     return [*notes, *(doubted if ruling is None else ruled_notes(doubted, ruling))]
 
