@@ -32,7 +32,6 @@ def violation_notes(
         doubted.append(replace(violation_note(violation), case=case, doubt=violation.text, commands=typed))
     texts = [violation.text for violation in unforeseen]
     earlier = earlier_case("rules", texts, runner.work.checkpoint.footprint.edits, runner.variant, subjects)
-    subjects = {violation.subject for violation in unforeseen}
     in_question_first = sorted(edits, key=lambda edit: object_id(edit.original or edit.written or {}) not in subjects)
     doubted[0] = replace(doubted[0], changes=net_change(in_question_first), earlier_case=earlier)
     ruling = runner.effort.ruling_on(case)

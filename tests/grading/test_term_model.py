@@ -41,7 +41,7 @@ from k8scourse.tasks import model
 from tests.support.effort import examples, seeds
 from tests.support.grading.downloads import CANVAS_HEADER, Course, open_attempt, opened
 from tests.support.grading.in_process import HereWorkers
-from tests.support.grading.terms import Move, Secrets, playing, random_term
+from tests.support.grading.terms import TURNING_POINT, Move, Secrets, playing, random_term
 
 EXERCISE = "deployments/scale-out"
 WRITTEN = "homework/why"
@@ -332,12 +332,16 @@ def test_the_model_notices_a_fault_in_grading(fault: str, monkeypatch: pytest.Mo
 
 # Laws, which need no model: each compares two plays of the same term.
 
-TERMS = range(int(os.environ.get("K8SCOURSE_TERMS", "0"))) or seeds(2)
-RUNS = ("grade", "give out")
+
+def terms(telling: int) -> list[object]:
+    """For parametrize: the seed of a term in which 0.10.0 broke the law, and further seeds that are marked `long`."""
+    if count := int(os.environ.get("K8SCOURSE_TERMS", "0")):
+        return list(range(count))
+    return [telling, *(pytest.param(seed, marks=pytest.mark.long) for seed in seeds(8) if seed != telling)]
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", TERMS)
+@pytest.mark.parametrize("seed", terms(7))
 def test_law_the_same_inputs_give_the_same_grades_in_any_order_and_after_any_number_of_runs(seed, tmp_path) -> None:
     term = random_term(seed)
     with playing(term, tmp_path / "as it happened") as first:
@@ -349,7 +353,7 @@ def test_law_the_same_inputs_give_the_same_grades_in_any_order_and_after_any_num
     with playing(term, tmp_path / "shuffled", earlier=first) as second:
         second.rule(first.rulings)
         if first.moment:  # It is an input too. Some of the work from before it has not been downloaded yet.
-            for move in inputs[::2]:
+            for move in (term.moves[0], *inputs[::2]):
                 if move.time < first.moment:
                     second.do(move)
             second.do(Move("give out", first.moment))
@@ -361,9 +365,9 @@ def test_law_the_same_inputs_give_the_same_grades_in_any_order_and_after_any_num
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", TERMS)
+@pytest.mark.parametrize("seed", terms(1))
 def test_law_nothing_that_a_learner_receives_before_the_moment_depends_on_a_secret(seed, tmp_path) -> None:
-    term = random_term(seed)
+    term = random_term(seed)._replace(uses_moodle=True)
     other = Secrets("{kubernetes.io/hostname: n2}", hidden_node="n1", comment="Name the node.")
     histories = []
     play = None
@@ -379,10 +383,10 @@ def test_law_nothing_that_a_learner_receives_before_the_moment_depends_on_a_secr
 
 
 @pytest.mark.slow
-@pytest.mark.parametrize("seed", TERMS)
+@pytest.mark.parametrize("seed", terms(2))
 def test_law_work_after_the_moment_raises_no_grade(seed, tmp_path) -> None:
     term = random_term(seed)
-    moment = [move for move in term.moves if move.kind in RUNS][-2]
+    moment = term.moves[TURNING_POINT]
     moves = [move._replace(kind="give out") if move == moment else move for move in term.moves]
     with playing(term, tmp_path / "with later work") as first:
         for move in moves:

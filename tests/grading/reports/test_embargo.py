@@ -21,6 +21,7 @@ from tests.support.grading.downloads import (
     open_attempt,
     opened,
 )
+from tests.support.grading.in_process import InProcess
 
 LIMITED = "This report has only what Check shows you"
 FIX = "With this change"
@@ -181,16 +182,15 @@ def test_no_fix_is_sought_and_nothing_is_named_while_late_work_earns_points(cour
 
 
 def test_all_grades_are_on_disk_before_the_first_search_and_no_search_is_repeated(course, monkeypatch) -> None:
-    def search_later(*arguments):
-        seen.append(course.column("final-grades.csv", "learner", "earned"))
-        return search(*arguments)
+    def call_and_look(worker, request):
+        if request.get("reveals"):
+            seen.append(course.column("final-grades.csv", "learner", "earned"))
+        return call(worker, request)
 
     seen = []
-    search = explainer.search
-    monkeypatch.setattr(explainer, "search", search_later)
-    # No other test has these answers, whose explanations this process would remember.
-    manifests = {name: course.manifest(name, 1).replace("main", f"on-disk-{name}") for name in ("ada", "bob")}
-    course.submit({f"{name}/place.yaml": text.encode() for name, text in manifests.items()})
+    call = InProcess.call
+    monkeypatch.setattr(InProcess, "call", call_and_look)
+    course.submit({f"{name}/place.yaml": f"# {name}\n{course.manifest(name, 1)}".encode() for name in ("ada", "bob")})
     grades = course.grade(GIVE_OUT)
     assert seen == [grades] * 2
     grade_log = Path("grades/homework/journal.jsonl").read_bytes()

@@ -27,6 +27,8 @@ LEARNERS = ("ada", "bob", "cyd")
 START = datetime(2030, 2, 27, 10, tzinfo=UTC)
 DUE = "2030-03-01 12:00"
 LATE_RULES = ({"per_day": 10, "at_most": 50}, {"per_day": 10, "refused_after": "4d"}, {"per_day": 20, "grace": "1h"})
+TURNING_POINT = 9
+"""The position in each term of a run that may give out the answers."""
 UNFORESEEN = ("kubectl delete node n1", "kubectl cordon n1")
 
 
@@ -53,6 +55,8 @@ class Term(NamedTuple):
     attempts: str
     tasks: Sequence[str]
     moves: Sequence[Move]
+    uses_moodle: bool = False
+    """Moodle keeps only a learner's latest upload. Otherwise, an nbgrader exchange keeps each one with its time."""
 
 
 class Secrets(NamedTuple):
@@ -68,18 +72,16 @@ def random_term(seed: int) -> Term:
     """Draw a term. Learners tend to improve, because only a better answer can gain from what they have read."""
     draw = random.Random(seed)
     tasks = draw.choice([TASKS, TASKS, TASKS[:1]])
-    kinds = ["hand in"] * 3 + draw.choices(["hand in", "extend", "rule", "comment", "grade"], [4, 1, 2, 2, 2], k=6)
-    kinds += [
-        draw.choice(["give out", "give out", "grade"]),
-        *draw.choices(["hand in", "rule", "extend"], [4, 1, 1], k=3),
-    ]
-    kinds.insert(3, "grade")
+    kinds = [*["hand in"] * 3, "grade"]
+    kinds += draw.choices(["hand in", "extend", "rule", "comment", "grade"], [3, 1, 2, 2, 2], k=TURNING_POINT - 4)
+    kinds.append(draw.choice(["give out", "give out", "grade"]))
+    kinds += draw.choices(["hand in", "rule", "extend"], [5, 1, 1], k=3)
     moves = []
     time = START
-    for number, kind in enumerate([*kinds, "grade"]):
-        time += timedelta(hours=draw.choice([1, 7, 22]))
-        points = draw.choice([0, 1, 1, 3] if number < 7 else [1, 3, 3])
-        change = draw.choice(UNFORESEEN) if draw.random() < 0.3 else ""
+    for number, kind in enumerate([*kinds, "grade", "rule", "grade"]):
+        time += timedelta(hours=draw.choice([1, 7, 19]))
+        points = draw.choice([0, 1, 1, 3] if number < TURNING_POINT else [1, 3, 3])
+        change = draw.choice(UNFORESEEN) if draw.random() < 0.2 else ""
         flags = draw.random() < 0.5, draw.random() < 0.5
         moves.append(Move(kind, time, draw.choice(LEARNERS), draw.choice(tasks), points, change, *flags))
     return Term(draw.choice(LATE_RULES), draw.choice(["best", "last"]), tasks, moves)
@@ -115,9 +117,9 @@ class Play:
         self.course.settings = {"late": self.term.late, "attempts": self.term.attempts}
         self.course.assignment = {"exercises": list(self.term.tasks), "due": DUE}
         rows = [f"Participant {NUMBERS[name]},{NAMES[name]},{name}@example.org,-,,6,-,-,\n" for name in LEARNERS]
-        self.course.use_worksheet(f"{MOODLE_HEADER.strip()},Feedback comments\n{''.join(rows)}")
+        if self.term.uses_moodle:
+            self.course.use_worksheet(f"{MOODLE_HEADER.strip()},Feedback comments\n{''.join(rows)}")
         self._write_roster()
-        Path("submissions/homework").mkdir(parents=True)
         self.course.hand_out()
 
     def do(self, move: Move) -> None:
@@ -127,14 +129,14 @@ class Play:
             case "hand in":
                 if move not in self.uploads:
                     self.uploads[move] = self._work(move)
-                folder = Path("submissions/homework", move.learner, f"{move.time:%m%d-%H}")
-                write(folder / "work.zip", self.uploads[move])
-                write(folder / "timestamp.txt", f"{move.time:%Y-%m-%d %H:%M} UTC".encode())
+                self._deliver(move)
             case "extend":
                 self._extended.add(move.learner)
                 self._write_roster()
             case "rule":
-                self.rule(dict.fromkeys(self._cases(move.learner), move.is_accepted))
+                cases = self._cases()
+                others = {case: True for _, case in cases if case not in self.rulings}
+                self.rule(others | {case: move.is_accepted for learner, case in cases if learner == move.learner})
             case "comment":
                 entry = {"exercise": move.task, "mistake": move.learner, "learners": [move.learner]}
                 self._comments[move.task, move.learner] = entry | {"comment": self.secrets.comment}
@@ -168,24 +170,31 @@ class Play:
                 attempt.run(command)
         return hand_in(folder, "homework").archive
 
+    def _deliver(self, move: Move) -> None:
+        if self.term.uses_moodle:
+            folder = Path("submissions/homework", move.learner)
+            write(folder / "timestamp.txt", f"{move.time:%Y-%m-%d %H:%M} UTC".encode())
+        else:
+            name = f"{move.learner}+homework+{move.time:%Y-%m-%d %H:%M:%S.%f} UTC+x"
+            folder = Path("submissions/homework/inbound", name)
+        write(folder / "work.zip", self.uploads[move])
+
     def _write_roster(self) -> None:
         rows = [f"{name},{name}@example.org,{'3d' if name in self._extended else ''}\n" for name in LEARNERS]
         Path("roster.csv").write_text(f"learner,email,extension homework\n{''.join(rows)}")
 
-    def _cases(self, first: str) -> list[tuple[str, str]]:
-        """Return the cases in the latest run of one learner, or else of the next who has any."""
-        records = list(map(json.loads, Path("grades/homework/grades.jsonl").read_text().splitlines()))
-        for record in sorted(records, key=lambda record: record["learner"] != first):
-            grades = [grade for grade in (*record["earlier"], *record["grades"]) if grade["result"]]
-            cases = [
-                (one["exercise"], note["case"]) for one in grades for note in one["result"]["notes"] if "case" in note
-            ]
-            if cases:
-                return cases
-        return []
+    def _cases(self) -> list[tuple[str, tuple[str, str]]]:
+        """Return the learner, the task and the case of each unforeseen change in the latest run."""
+        cases = []
+        for record in map(json.loads, Path("grades/homework/grades.jsonl").read_text().splitlines()):
+            for grade in (*record["earlier"], *record["grades"]):
+                notes = grade["result"]["notes"] if grade["result"] else ()
+                cases += [(record["learner"], (grade["exercise"], note["case"])) for note in notes if "case" in note]
+        return cases
 
     def _grade(self, *, gives_out: bool) -> None:
         self.course.grade(*(["--give-out-answers"] if gives_out else []))
+        assert "its time is unknown" not in self.course.printed
         if self.moment is None and "The answers are out" in self.course.printed:
             self.moment = self.now
 
