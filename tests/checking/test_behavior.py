@@ -68,7 +68,8 @@ def test_a_server_must_work_in_any_spelling(tmp_path: Path, old: str, new: str, 
 
 
 def test_a_broken_rule_names_the_command_to_take_back(tmp_path: Path) -> None:
-    task = task_with(tmp_path, "[{exists: {kind: Deployment, name: web}}]", WEB, is_graded=True)
+    limit = "rules: {limits: [{says: with `nginx:1.27`, rule: command}]}\n"
+    task = task_with(tmp_path, "[{exists: {kind: Deployment, name: web}}]", WEB, limit, is_graded=True)
     attempt = Attempt(task, task.variant(SELF_STUDY), tmp_path)
     command = "kubectl create deployment web --image=nginx:1.27 -- sleep infinity"
     attempt.run(command)

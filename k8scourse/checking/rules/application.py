@@ -85,12 +85,10 @@ def additional_applications(footprint: Footprint) -> Iterator[Violation]:
 
 
 def idle_programs(footprint: Footprint) -> Iterator[Violation]:
-    """Yield the new workloads that have a server's image which the task names, but do not start that server."""
+    """Yield the new workloads that the task names and that have a server's image, but do not start that server."""
     for comparison in _own_workloads(footprint):
-        for container in idle_servers(footprint.after, comparison.obj) if comparison.original is None else ():
-            image = container["image"].rpartition("/")[2]
-            if footprint.instance.names(image) or footprint.instance.names(image.partition(":")[0]):
-                yield comparison.violation("does not start the server of its image", pod_spec_path(comparison.obj))
+        if comparison.original is None and any(idle_servers(footprint.after, comparison.obj)):
+            yield comparison.violation("does not start the server of its image", pod_spec_path(comparison.obj))
 
 
 def useless_probes(footprint: Footprint) -> Iterator[Violation]:

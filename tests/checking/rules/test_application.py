@@ -71,11 +71,12 @@ def test_a_new_workload_may_run_a_given_image_or_a_tool(command: str, expected: 
     [
         ("api --image=nginx:1.27 -- sleep 3600", ["Deployment api does not start the server of its image"]),
         ("api --image=nginx:1.27 -- nginx -g 'daemon off;'", []),
-        ("api --image=redis -- sleep 3600", []),
+        ("api --image=redis -- sleep 3600", ["Deployment api does not start the server of its image"]),
+        ("api --image=busybox -- sleep 3600", []),
         ("test --image=nginx:1.27 -- sleep 3600", []),
     ],
 )
-def test_a_server_must_run_if_the_task_names_its_workload_and_image(arguments: str, expected: list[str]) -> None:
+def test_a_server_must_run_if_the_task_names_its_workload(arguments: str, expected: list[str]) -> None:
     assert reported(application.idle_programs, started(SETUP), f"kubectl create deployment {arguments}") == expected
 
 
