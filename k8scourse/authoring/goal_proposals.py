@@ -2,6 +2,7 @@
 
 import re
 from collections.abc import Iterator, Mapping, Sequence
+from itertools import chain
 from typing import Any, NamedTuple
 
 from k8scourse.analysis.access.subjects import is_default
@@ -137,17 +138,21 @@ def propose_goals(
         elif (intent := Intent(obj, old.get(key), *designs, solution, edited.get(key, ()))).facts or key in edited:
             intents.append(intent)
     achieved, settings, gaps = _goals_of(intents, finder)
-    outcomes = [*achieved, *outcomes]
-    access = list(_access_outcomes(access_kinds, before, after))
-    if not outcomes:
-        outcomes, access = access, []
-    bounds = [GoalProposal(next(iter(one.expect[-1])), one.text, one.expect, points=2) for one in access]
+    outcome, bounds = _first_goals([*achieved, *outcomes], list(_access_outcomes(access_kinds, before, after)))
     if any(pod_spec(new[key]) for key in edited if key in new and key not in old):
         gaps.append("The names of containers, volumes and ports, unless a goal states them.")
     starting = _starting_effects(intents)
-    return Proposals(
-        _joined(outcomes), [*bounds, *settings, *cleanups], starting, list(dict.fromkeys([*untested, *gaps]))
-    )
+    return Proposals(outcome, [*bounds, *settings, *cleanups], starting, list(dict.fromkeys([*untested, *gaps])))
+
+
+def _first_goals(
+    outcomes: Sequence[ProposedOutcome], access: Sequence[ProposedOutcome]
+) -> tuple[GoalProposal | None, list[GoalProposal]]:
+    """Return the goal that the application works, and those about access. Without the first, access is the outcome."""
+    if not outcomes:
+        return _joined(access), []
+    bounds = [GoalProposal(next(iter(one.expect[-1])), one.text, one.expect, points=2) for one in access]
+    return _joined(outcomes), bounds
 
 
 def _goals_of(
@@ -159,17 +164,15 @@ def _goals_of(
     untested: list[str] = []
     served = {name for intent in intents for name in intent.all_facts.get(Fact("backends"), ())}
     found = [list(finder.outcomes(intent, has_service=_reference(intent.obj) in served)) for intent in intents]
-    pages = _whole_pages([outcome for own in found for outcome in own])
+    all_outcomes = list(chain.from_iterable(found))
+    pages = _whole_pages(all_outcomes)
     data = {f"{_reference(one.obj)}/{fact.name}" for one in intents for fact in one.facts if fact.aspect == "data"}
-    requests = [step["responds"] for own in found for outcome in own for step in outcome.expect if "responds" in step]
-    responding = {name for request in requests for name in request["workloads"]}
     for intent, own in zip(intents, found, strict=True):
         shown = {fact for outcome in own for fact in outcome.shown}
         shown.update(fact for page in pages for fact in echoing_commands(intent, page))
         # The goal about a ConfigMap or a Secret already has the value.
         shown.update(fact._replace(aspect="variable") for fact, value in intent.facts.items() if str(value) in data)
-        if intent.old is None and _reference(intent.obj) in responding:  # A response shows that its program runs.
-            shown.update(fact for fact, value in intent.facts.items() if (fact.aspect, value) == ("command", ""))
+        shown.update(_default_commands(intent, all_outcomes))
         facts = {fact: value for fact, value in intent.facts.items() if fact not in shown}
         goals += _effect_goals(intent, facts)
         untested += [*_untested_outcomes(intent, own), *_gaps(intent)]
@@ -177,6 +180,14 @@ def _goals_of(
     for _, own in sorted(zip(intents, found, strict=True), key=lambda pair: _ORDER.get(pair[0].obj["kind"], 0)):
         outcomes += own
     return outcomes, goals, untested
+
+
+def _default_commands(intent: Intent, outcomes: Sequence[ProposedOutcome]) -> list[Fact]:
+    """Return the facts that a new workload runs its images' programs, if a response already shows that."""
+    requests = [step["responds"] for outcome in outcomes for step in outcome.expect if "responds" in step]
+    if intent.old or not any(_reference(intent.obj) in request["workloads"] for request in requests):
+        return []
+    return [fact for fact, value in intent.facts.items() if (fact.aspect, value) == ("command", "")]
 
 
 def _whole_pages(outcomes: Sequence[ProposedOutcome]) -> list[str]:

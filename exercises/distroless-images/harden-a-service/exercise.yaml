@@ -102,3 +102,8 @@ wrong_answers:
 - replace: ["            readOnlyRootFilesystem: true\n", ""]
   fails: read-only
   misconception: The restricted standard makes the file system read-only.
+equivalent_mutants:
+- {mutation: "Deployment: drop spec.replicas", reason: The default is one replica.}
+- {mutation: "Deployment: set *containers[0].name to *", reason: The name of the container does not matter.}
+- {mutation: "Deployment: set * to 65533", reason: "Any user but root can run the program, and any `fsGroup` becomes a group of the process."}
+- {mutation: "Deployment: *lifecycle*", reason: "The pause before a Pod stops matters only during a rollout, which the task is not about."}
