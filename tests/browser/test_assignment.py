@@ -117,7 +117,7 @@ def hand_in_and_grade(page: Page, course: Course) -> None:
     inspect(dialog, "hand-in")
     page.goto("about:blank")
     course.submit(download("canvas", {"ada": {file.name: file.read_bytes()}}))
-    course.grade()
+    course.grade("--give-out-answers")
     assert ANSWER in Path("grades/homework/reports/ada.html").read_text("utf-8")
     course.run("gradebook", "points", "ada", "homework/why", "--rubric", "cause=2", "fix=0", "--reason", "graded")
     course.grade()

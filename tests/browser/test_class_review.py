@@ -49,7 +49,7 @@ def test_the_queue_and_the_replay_work_by_keyboard(page: Page, tmp_path: Path, m
         press("c", "h", "i", "Escape", "j")
         press("k")
         expect(page.get_by_label("Comment for the learner")).to_have_value("hi")
-    assert "comment: hi" in Path("overrides.yaml").read_text()
+    assert 'comment: "hi"' in Path("overrides.yaml").read_text()
     assert course.column("final-grades.csv", "learner", "earned") == {"ada": "4", "bob": "6", "cyd": "0", "eve": "0"}
 
 

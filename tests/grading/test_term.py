@@ -273,7 +273,7 @@ def test_the_question_of_an_incident_needs_an_answer_and_a_wrong_one_costs_its_p
     submission = handing_in.hand_in(Path("work"), "homework")
     assert submission.items[0].state == "done"
     course.submit({submission.file_name: submission.archive})
-    assert course.grade()["ada"] == "8"
+    assert course.grade("--give-out-answers")["ada"] == "8"
     assert ">Expected<" not in Path("grades/homework/reports/ada.html").read_text("utf-8")
 
 

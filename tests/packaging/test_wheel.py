@@ -173,6 +173,6 @@ def test_a_new_course_goes_from_init_to_an_lms_export(wheel: Path, tmp_path: Pat
     (course / "moodle.csv").write_text(
         f'{HEADER}"Participant 101","Ada Lovelace",,ada@example.org,,,{total}.00,Yes,-,-,\n'
     )
-    run(instructor, "course", "grade", "final", "--jobs=1", cwd=course)
+    run(instructor, "course", "grade", "final", "--jobs=1", "--give-out-answers", cwd=course)
     (row,) = csv.DictReader((course / "grades/final/moodle-grades.csv").read_text("utf-8-sig").splitlines())
     assert row["Grade"] == str(total - exam.raw["goals"][0]["points"])

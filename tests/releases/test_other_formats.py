@@ -106,7 +106,7 @@ class RecordedCourse:
 
 def test_a_comment_stays_with_its_mistake_and_reaches_its_learners(expected, monkeypatch: pytest.MonkeyPatch) -> None:
     monkeypatch.chdir("lesson")
-    run("course", "grade", "homework", "--jobs", "1")
+    run("course", "grade", "homework", "--jobs", "1", "--give-out-answers")
     assert {path.stem for path in Path("grades").rglob("*.html") if COMMENT in path.read_text()} == {"ada", "bob"}
     with reviewing(RecordedCourse()) as client:
         page = client.request(client.site.url("statistics")).text

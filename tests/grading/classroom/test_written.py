@@ -37,6 +37,7 @@ def score(course: Course, learner: str, *rubric: str, code: int = 0) -> None:
 
 
 def test_answers_are_pending_and_shown_until_they_are_scored(course) -> None:
+    course.grade("--give-out-answers")
     assert written_grades(course) == {"ada": "", "bob": "", "cyd": "0", "eve": ""}
     assert "It has &lt;b&gt;fast" in Path("grades/homework/reports/ada.html").read_text("utf-8")
     for learner in ("ada", "bob"):
