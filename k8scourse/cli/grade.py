@@ -34,7 +34,7 @@ from k8scourse.grading.gradebook import history
 from k8scourse.grading.gradebook.book import Gradebook
 from k8scourse.grading.gradebook.database import GradebookError
 from k8scourse.grading.gradebook.earlier_rulings import carried_over
-from k8scourse.grading.gradebook.history import current_author
+from k8scourse.grading.gradebook.history import GradebookChange, current_author
 from k8scourse.grading.gradebook.repairs_file import REPAIRS_FILE, read_repairs, write_repairs
 from k8scourse.grading.gradebook.uploads import EVERYONE
 from k8scourse.grading.lms.detection import FOLDERS, UnknownLayoutError
@@ -297,15 +297,8 @@ def _grade_entries(
                 gradebook.give_out_answers(job.assignment.name, outputs.exercises, outputs.raw_scores(), author)
             changes = unreported.of(outputs.titles)
             write_changes(job.out, changes, outputs.scores_and_grades(), outputs.people)
-            with pool.borrow() as worker:
-                attention |= outputs.run_attention(partial(job.grader.evaluate, call=worker.call))
             delivery = Delivery(outputs, job.sheet, args.exchange)
-            if outputs.has_matched_submission:
-                attention |= delivery.attention()
-            attention |= fallen_grades(changes)
-            attention |= _misplaced_warnings(job, outputs)
-            if job.roster:
-                attention |= unchecked_ids(entries)
+            attention |= _run_attention(job, outputs, delivery, changes, pool)
             outputs.write_run_attention(attention)
             save_hand_ins(job.out / HAND_INS, hand_ins)
             attention |= grading_warnings(outputs.scores_and_grades())
@@ -315,19 +308,38 @@ def _grade_entries(
             if any(change.before for change in changes):
                 print_changes(changes, outputs.people, out, is_brief=True)
                 print(f"each changed grade is explained in {job.out / CHANGED_GRADES}", file=out)
-            if job.sheet is not None and not outputs.has_matched_submission:
-                delivery.remove_files()
-                print("no LMS file was written, because no submission belongs to a learner", file=out)
-                return 1
-            _write_lms_files(args, job, delivery, attention, out)
-            if job.sheet is not None and job.sheet.refusal:
-                return 1
+            return _deliver(args, job, outputs, delivery, attention, out)
     finally:
         pool.close()
         results.close()
         grade_log.close()
         gradebook.close()
     return 0
+
+
+def _run_attention(
+    job: GradingJob, outputs: Outputs, delivery: Delivery, changes: Sequence[GradebookChange], pool: GradingPool
+) -> Attention:
+    """Return the problems that the review page cannot derive from the grades."""
+    with pool.borrow() as worker:
+        attention = outputs.run_attention(partial(job.grader.evaluate, call=worker.call))
+    if outputs.has_matched_submission:
+        attention |= delivery.attention()
+    attention |= fallen_grades(changes)
+    attention |= _misplaced_warnings(job, outputs)
+    return attention | unchecked_ids(outputs.entries) if job.roster else attention
+
+
+def _deliver(
+    args: argparse.Namespace, job: GradingJob, outputs: Outputs, delivery: Delivery, attention: Attention, out: TextIO
+) -> int:
+    """Write what an LMS imports, and return the exit code."""
+    if job.sheet is not None and not outputs.has_matched_submission:
+        delivery.remove_files()
+        print("no LMS file was written, because no submission belongs to a learner", file=out)
+        return 1
+    _write_lms_files(args, job, delivery, attention, out)
+    return 1 if job.sheet is not None and job.sheet.refusal else 0
 
 
 def _graded_again(grader: Grader, pool: GradingPool, grade: Grade) -> Grade:

@@ -163,10 +163,7 @@ def _status(review: AssignmentReview, answer: Answer) -> Iterator[Html]:
         )
     yield from (element("p", prose(text), class_="warning") for text in reasons if text)
     if equal := review.equal_answers(answer):
-        listed = sorted(equal, key=lambda other: other.override.earned is None)[:_MAX_EQUAL]
-        others = [element("li", display_name(other.person), f": {_given_points(other)}") for other in listed]
-        rest = element("li", f"{len(equal) - len(listed)} more") if len(equal) > len(listed) else None
-        yield element("div", element("p", "These learners wrote the same:"), element("ul", others, rest))
+        yield _equal_answers(equal)
     facts = [f"−{points:g}: {reason}" for reason, points in review.losses(answer.place).items()]
     facts += final.notes
     if final.earned is None and (check := review.own_check(answer.place)) and set(check.goals) != {None}:
@@ -182,6 +179,14 @@ def _status(review: AssignmentReview, answer: Answer) -> Iterator[Html]:
         facts.append("late, according to the LMS")
     if facts:
         yield element("p", "; ".join(facts), class_="facts")
+
+
+def _equal_answers(equal: Sequence[Answer]) -> Html:
+    """Render the classmates who wrote the same, beginning with those who have their points."""
+    listed = sorted(equal, key=lambda other: other.override.earned is None)[:_MAX_EQUAL]
+    others = [element("li", display_name(other.person), f": {_given_points(other)}") for other in listed]
+    rest = element("li", f"{len(equal) - len(listed)} more") if len(equal) > len(listed) else None
+    return element("div", element("p", "These learners wrote the same:"), element("ul", others, rest))
 
 
 def _given_points(answer: Answer) -> str:
