@@ -70,7 +70,7 @@ def decide(course, learner, choice):
     with reviewing(course) as client:
         url = client.site.answer_url(Place(learner, EXAM), in_queue=True)
         page = client.request(url).text
-        assert re.search(r"\+.*nginx:1.28", page).start() < page.index("kubectl set image")
+        assert re.search(r"\+.*nginx:1.28", page).start() < page.rindex("kubectl set image")  # The log comes last.
         assert client.request(url, {"repair": choice, "case": "another"}).status == 400
         case = re.search(r'name="case" value="([\w-]+)"', page)[1]
         return client.request(url, {"repair": choice, "case": case}).location
