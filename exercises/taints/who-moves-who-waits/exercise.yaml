@@ -116,3 +116,6 @@ wrong_answers:
   misconception: A silent node gets the taint `not-ready`.
 equivalent_mutants:
 - {mutation: "swap `cat *` and `cat *`", reason: The two files are independent.}
+- {mutation: "Deployment: drop *tolerations[0].operator", reason: "The taint has no value, so `Equal` matches it too."}
+- {mutation: "Deployment: set *tolerations[0].operator to Equal", reason: "The taint has no value, so `Equal` matches it too."}
+- {mutation: "Deployment: set *tolerationSeconds to *", reason: The goals allow a range of times.}
