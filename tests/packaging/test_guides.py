@@ -73,6 +73,20 @@ def test_the_readme(reader, exercises):
     assert "18 of 18" in paste(reader, grading)
 
 
+def test_your_first_exercise(reader):
+    guide = page("docs/first-exercise.md")
+    for sentence, language, block in re.findall(r"^([^\n]+)\n\n```(\w+)\n(.*?)^```$", guide, re.MULTILINE | re.DOTALL):
+        if file := re.search(r" as `(\S+)`:$", sentence):
+            (reader.folder / file[1]).write_text(block, "utf-8")
+        elif language == "sh":
+            output = paste(reader, block)
+        else:
+            assert block in output
+    assert "publish-web" in (reader.folder / "grades/homework/reports/ada.html").read_text("utf-8")
+    build, validate = re.search(r"Run `(k8scourse task build .*?)`, and then `(pytest .*?)`", guide).groups()
+    assert re.search(r"\b\d+ passed", reader.run(f"{build}\n{validate}"))
+
+
 @pytest.mark.parametrize("with_slides", [False, pytest.param(True, marks=pytest.mark.long)])
 def test_teaching_a_class(reader, with_slides):
     for block in fences(page("docs/for-instructors.md"), "sh"):
