@@ -41,7 +41,7 @@ def connection_probes(
     if policed or any(side.cluster.view.informers.has(kind) for side in (before, after) for kind in _POLICIES):
         comparison = PolicyComparison(before, after)
         yield comparison.changes(policed)
-        yield comparison.closed_services(dependencies, named | closed.keys(), entrances.tested)
+        yield comparison.closed_services(dependencies, named | closed.keys(), entrances)
         if looks_ahead:
             yield comparison.unmatched_selectors(timeline.revision)
         for subject, client in comparison.losers():

@@ -32,7 +32,6 @@ if TYPE_CHECKING:
     from k8scourse.cluster.base import BaseCluster
 
 EXPOSED_TYPES = ("LoadBalancer", "NodePort")
-_ASSUMED_CONTROLLER = "Its controller is not simulated, and is assumed to connect from the namespace ingress-nginx."
 
 
 class _Progress(IntEnum):
@@ -55,6 +54,8 @@ class Entrances:
         )
         self.tested: dict[Subject, bool] = {}
         """For each Service behind an Ingress, whether requests show if the policies admit its real controller."""
+        self.foreign: dict[Subject, bool] = {}
+        """For each Service whose Ingress controller is not simulated, whether a policy newly drops its stand-in."""
 
     def closed(self) -> Iterator[ConnectionChange]:
         """Yield the entrances through which a request gets less far with the change."""
@@ -118,10 +119,11 @@ class Entrances:
             self.tested[service] = all((is_tested, self.tested.get(service, True)))
             # The second request shows whether a rule still covers the pages below its path.
             for page in (url, f"{url.rstrip('/')}/page") if url else ():
-                new = request(page, after)[0]
-                if cause := self._compare(partial(request, page)):
-                    is_assumed = _progress(new) is _Progress.DROPPED and not is_simulated
-                    yield f"{cause} {_ASSUMED_CONTROLLER}" if is_assumed else cause
+                new, cause = request(page, after)[0], self._compare(partial(request, page))
+                is_assumed = bool(cause) and _progress(new) is _Progress.DROPPED and not is_simulated
+                if not is_simulated:
+                    self.foreign[service] = is_assumed or self.foreign.get(service, False)
+                yield "" if is_assumed else cause
                 first, last = request(page, before)[0].backend, new.backend
                 # An unknown program would seem to answer the requests that fall to it from a deleted rule.
                 if first and last and first.service == service[2] != last.service and first.rule != last.rule:

@@ -1,7 +1,7 @@
 """Evaluates the NetworkPolicies of both sides for each pair of workloads that a change can affect."""
 
 import re
-from collections.abc import Container, Hashable, Iterator, Mapping, Sequence
+from collections.abc import Container, Hashable, Iterator, Sequence
 from dataclasses import replace
 from functools import cache, cached_property
 from typing import NamedTuple
@@ -10,7 +10,7 @@ from k8scourse.analysis.pod_names import pod_key
 from k8scourse.analysis.policies.linter import PolicyLinter
 from k8scourse.analysis.policies.ports import known_ports, verdict_on
 from k8scourse.analysis.what_if.dependencies import Dependencies
-from k8scourse.analysis.what_if.entrances import EXPOSED_TYPES
+from k8scourse.analysis.what_if.entrances import EXPOSED_TYPES, Entrances
 from k8scourse.analysis.what_if.impact import CLIENTS, DNS, INTERNET, OTHERS, ConnectionChange
 from k8scourse.analysis.what_if.report import name_of
 from k8scourse.analysis.what_if.sides import Side
@@ -18,12 +18,13 @@ from k8scourse.analysis.workloads import template_of
 from k8scourse.kube.component_helpers.endpoints import find_port, selects
 from k8scourse.kube.machinery.objects import Object
 from k8scourse.kube.machinery.reasons import subject_of
+from k8scourse.kube.machinery.unknown import Unknown
 from k8scourse.kube.networking.connectivity import OUTSIDE_ADDRESS
 from k8scourse.kube.networking.name_server import name_servers
 from k8scourse.kube.networking.objects import POLICIES
 from k8scourse.kube.networking.policies.endpoints import Endpoint, external_endpoint
 from k8scourse.kube.networking.policies.network import ClusterNetwork
-from k8scourse.kube.networking.policies.rules import DIRECTIONS, EGRESS, Block, Peer, Policy
+from k8scourse.kube.networking.policies.rules import DIRECTIONS, EGRESS, INGRESS, Block, Peer, Policy
 from k8scourse.simulation.journal import Subject
 
 _MONITORING = re.compile(r"metrics|prom|exporter")
@@ -140,24 +141,27 @@ class PolicyComparison:
                 yield subject, template
 
     def closed_services(
-        self, dependencies: Dependencies, reported: Container[object], tested: Mapping[Subject, bool]
+        self, dependencies: Dependencies, reported: Container[object], entrances: Entrances
     ) -> Iterator[ConnectionChange | str]:
         """Yield the Services that surely lose their clients, and a doubt about those that may. Call `changes` first.
 
         A Service is judged by its first port that is not for monitoring, because a good policy often closes the rest.
-        *reported* has the Services, each with a port, that are already known to fail. *tested* is that of
-        `Entrances`, because an Ingress controller is a client that no setting shows.
+        *reported* has the Services, each with a port, that are already known to fail.
         """
-        closed, doubtful = [], set()
+        tested, foreign = entrances.tested, entrances.foreign
+        closed, doubtful = [], set(filter(foreign.get, foreign))
         for index in dict.fromkeys(index for index, _ in self._losers):
             peer = self._peers[index]
             self._after.objects(POLICIES, peer.subject[1])
+            has_rules = any(policy.rules.get(INGRESS) for policy in self._policies[peer.subject][1])
             for service in self._services(index):
+                # An Ingress controller that is not simulated may run outside the cluster, or outside the export.
+                has_known_clients = not (has_rules and subject_of(service) in foreign)
                 ports = service["spec"].get("ports") or ()
                 for port in sorted(ports, key=lambda port: bool(_MONITORING.search(port.get("name", ""))))[:1]:
                     key = index, find_port(peer.pod or {}, port)
                     losers = self._losers.get(key, ())
-                    if losers and peer.subject in self._affected and key not in self._reached:
+                    if losers and peer.subject in self._affected and key not in self._reached and has_known_clients:
                         cause = "The policies would let no running workload connect."
                     elif INTERNET in losers and _is_exposed(service):
                         cause = "The policies would not admit its clients outside the cluster."
@@ -166,7 +170,9 @@ class PolicyComparison:
                         continue
                     closed.append(ConnectionChange(CLIENTS, subject_of(service), port["port"], False, cause=cause))
         yield from (change for change in dict.fromkeys(closed) if (change.server, change.port) not in reported)
-        doubtful -= set(filter(tested.get, tested))
+        undecided = (doubtful & foreign.keys()) - {change.server for change in closed}
+        self._after.gaps += [Unknown("ingress controller", (), *service[1:]) for service in sorted(undecided)]
+        doubtful -= {*foreign, *filter(tested.get, tested)}
         for pods in self._after.pods.values():
             if pods and doubtful:
                 doubtful -= {address.server for address in dependencies.of(self._after, pods[-1])} - tested.keys()

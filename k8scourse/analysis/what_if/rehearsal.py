@@ -10,8 +10,9 @@ from k8scourse.analysis.what_if.assumptions import record_assumptions
 from k8scourse.analysis.what_if.dependencies import Dependencies
 from k8scourse.analysis.what_if.impact import ConnectionChange, Risk
 from k8scourse.analysis.what_if.refusals import finding_text
+from k8scourse.analysis.what_if.settings import budgets_of
 from k8scourse.analysis.what_if.sides import Side
-from k8scourse.analysis.what_if.timeline import BUDGETS, SETTINGS, is_edit
+from k8scourse.analysis.what_if.timeline import is_edit
 from k8scourse.analysis.workloads import (
     is_in_service,
     object_of,
@@ -29,8 +30,6 @@ from k8scourse.kube.machinery.unknown import Unknown
 from k8scourse.kube.storage.well_known import CLAIMS
 from k8scourse.simulation.journal import Subject
 
-_ADMISSION = ("resourcequotas", "limitranges", "namespaces", "serviceaccounts", "priorityclasses.scheduling.k8s.io")
-"""The resources that decide whether a Pod is admitted."""
 _START_STEP = 3 * MINUTE
 _MAX_START_STEPS = 20
 """A Pod gets an hour to start, like the change itself."""
@@ -44,8 +43,6 @@ def later_effects(
 ) -> tuple[list[Risk], Iterable[ConnectionChange], list[Assumption]]:
     """Return what would fail or is assumed only with the change. *edited* has the changed namespaces by resource."""
     plan = _plan(before, after, edited)
-    if not plan:
-        return [], [], []
     usual, changed = _Rehearsal(before, before), _Rehearsal(after, before)
     for rehearsal in (changed, usual):
         for action, subject in plan:
@@ -64,29 +61,22 @@ def later_effects(
 def _plan(
     before: Side, after: Side, edited: Mapping[str, set[str]]
 ) -> list[tuple[Callable[[_Rehearsal, Subject], None], Subject]]:
-    """Return each attempt on which the change may have an effect."""
-
-    def is_edited(subject: Subject, *resources: str) -> bool:
-        return any(edited.get(resource, set()) & {"", subject[1]} for resource in resources)
-
+    """Return the attempts. Starting a Pod is slow, so that is tried only in the namespaces and on the nodes edited."""
+    namespaces = {namespace for resource in edited.keys() - {"nodes"} for namespace in edited[resource]}
     old_nodes = before.objects("nodes") if "nodes" in edited else ()
     nodes = {key_of(node)[1] for node in old_nodes if is_edit(node, after.get("nodes", key_of(node)[1]))}
     plan = []
     for subject, pods in after.pods.items():
-        if subject[0] == "Job" or not (edited or subject[0] == "CronJob"):
+        if subject[0] == "Job" or template_of(after.cluster, subject) is None:
             continue
-        if template_of(after.cluster, subject) is None:
-            continue
-        if is_edited(subject, *_ADMISSION):
-            plan.append((_Rehearsal.admit, subject))
+        plan.append((_Rehearsal.admit, subject))
         if subject[0] == "CronJob":
             plan.append((_Rehearsal.run_job, subject))
         # A workload that has just recovered has nothing to compare with.
         elif (serving := list(filter(is_in_service, pods))) and any(map(is_in_service, before.pods.get(subject, pods))):
-            if is_edited(subject, BUDGETS):
+            if budgets_of(after, pods[-1]):
                 plan.append((_Rehearsal.evict, subject))
-            is_on_edited_node = any(pod["spec"]["nodeName"] in nodes for pod in serving)
-            if is_edited(subject, *_ADMISSION, *SETTINGS, CLAIMS) or is_on_edited_node:
+            if namespaces & {"", subject[1]} or any(pod["spec"]["nodeName"] in nodes for pod in serving):
                 plan.append((partial(_Rehearsal.replace, nodes=nodes), subject))
     # The dry runs come first, because they must see the cluster as it is.
     plan.sort(key=lambda step: step[0] not in (_Rehearsal.admit, _Rehearsal.evict))
@@ -107,8 +97,8 @@ class _Rehearsal:
 
     @property
     def assumed(self) -> list[Assumption]:
-        """What has been assumed so far, in which the run of a CronJob has the name of that CronJob."""
-        return [one._replace(workload=one.workload.removesuffix(_RUN)) for one in self._assumed]
+        """What has been assumed so far, except of unchanged init containers. A run has the name of its CronJob."""
+        return [one._replace(workload=one.workload.removesuffix(_RUN)) for one in self._assumed if one.kind != "init"]
 
     def admit(self, subject: Subject) -> None:
         """Create one more Pod in a dry run."""

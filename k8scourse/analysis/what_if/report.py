@@ -62,7 +62,7 @@ def headline(impact: Impact) -> str:
 def _worst(impact: Impact) -> str:
     """Return the worst consequence, and then those of other kinds that are as serious."""
     if impact.unknown:
-        return "The copy cannot tell what this change would do."
+        return "The simulator cannot tell what this change would do."
     sentences = ["The change would not complete."] if impact.failure else []
     if impact.stops_control_plane:
         sentences.append("The control plane would stop, and nothing would recover until it is back.")
@@ -76,7 +76,7 @@ def _worst(impact: Impact) -> str:
     if impact.restricted:
         sentences.append(f"{pluralize(len(impact.restricted), 'workload')} would lose permissions.")
     if sentences:
-        return " ".join([*sentences, *(["The copy cannot tell what else would happen."] if impact.gaps else [])])
+        return " ".join([*sentences, *(["The simulator cannot tell what else would happen."] if impact.gaps else [])])
     effect = "affected" if any(harm.spans for harm in impact.harms) else "at risk"
     clauses = [f"{len(impact.harms)} would be {effect}"] if impact.harms else []
     clauses += [f"there would be {pluralize(len(impact.problems), 'new problem')}"] if impact.problems else []
@@ -111,14 +111,11 @@ def extent(impact: Impact, harm: Harm) -> str:
         return "down, and then unknown" if harm.had and harm.goes_down else "unknown"
     if harm.is_new and not serving:
         return "does not start"
-    risk = _RISKS.get(harm.risk)
-    if not harm.spans:
-        if not (harm.risk or harm.workload.desired):
-            return "no longer runs"
-        text = f"at risk, with {pluralize(serving, 'Pod')} for now" if serving else "at risk"
-        return f"{text}; {risk}" if risk else text
-    text = _shortage(impact, harm)
-    return f"{text}; {risk}" if risk else text
+    if not (harm.spans or harm.risk or harm.workload.desired):
+        return "no longer runs"
+    at_risk = f"at risk, with {pluralize(serving, 'Pod')} for now" if serving else "at risk"
+    text = _shortage(impact, harm) if harm.spans else at_risk
+    return f"{text}; {_RISKS[harm.risk]}" if harm.risk in _RISKS else text
 
 
 def _shortage(impact: Impact, harm: Harm) -> str:
@@ -160,10 +157,7 @@ def _size(serving: int, needed: int) -> str:
 
 def cause_text(harms: Sequence[Harm]) -> str:
     """Return the cause that *harms* share, with their names if there are several."""
-    return _labeled(harms[0].cause, [name_of(harm.workload.subject) for harm in harms])
-
-
-def _labeled(cause: str, names: list[str]) -> str:
+    cause, names = harms[0].cause, [name_of(harm.workload.subject) for harm in harms]
     return f"Cause for {enumeration(names)}: {cause}" if len(names) > 1 else f"Cause: {cause}"
 
 
@@ -189,8 +183,7 @@ def _cut_off_lines(connections: Iterable[ConnectionChange]) -> Iterator[str]:
         elif len(group) == 1:
             yield f"{cut_off_text(group[0])} {cause}"
         else:
-            names = [f"{name_of(change.client)} → {_address(change)}" for change in group]
-            yield from (*map(cut_off_text, group), _labeled(cause, names))
+            yield from (*map(cut_off_text, group), f"Cause of these {len(group)} failures: {cause}")
 
 
 def loss_text(loss: DataLoss) -> str:
@@ -227,7 +220,7 @@ def sections(impact: Impact) -> Iterator[Section]:
     if scratch := [f"{name_of(loss.owner)}: {loss.place}" for loss in impact.lost_data if not loss.is_state]:
         yield Section("Data that may be lost, because it ends with its Pod", scratch)
     if gaps := [str(gap) for gap in impact.gaps if gap != impact.unknown]:
-        yield Section("What the copy cannot tell", list(dict.fromkeys(gaps)))
+        yield Section("What the simulator cannot tell", list(dict.fromkeys(gaps)))
     if broken := [name_of(workload.subject) for workload in impact.broken_before]:
         yield Section(f"{pluralize(len(broken), 'workload')} had a problem before", [", ".join(broken)])
     has_recovery = impact.recoveries or any(harm.spans and not harm.is_lasting for harm in impact.harms)

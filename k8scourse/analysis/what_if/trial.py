@@ -35,6 +35,7 @@ from k8scourse.analysis.workloads import RESOURCES, Workload, lost_nodes, target
 from k8scourse.cluster.manifests import MANIFEST_SUFFIXES, Manifest, as_text
 from k8scourse.kube.apiserver.authorization.policy import RESOURCES as RBAC_RESOURCES
 from k8scourse.kube.component_helpers.pod_status import is_terminating
+from k8scourse.kube.kinds.catalog import stored_only
 from k8scourse.kube.kubectl.output import CommandError, Output
 from k8scourse.kube.kubelet.assumption_log import Assumption
 from k8scourse.kube.kubelet.kubelet import Kubelet
@@ -203,6 +204,11 @@ class TriedChange:
         losses += lost_objects(before, timeline.deleted)
         permissions = self._probe(permission_changes(before, after, timeline.namespaces(*RBAC_RESOURCES)))
         notes = () if output is None else self._notes(before, after, harms, output, assumed)
+        # If a new init container fails, the old Pods may stay, with their files and their connections.
+        names = {(one.namespace, one.workload) for one in self._assumed if one.kind == "new init"}
+        unproven = {subject for subject in after.pods if subject[1:] in names}
+        self._uncertain.update(loss for loss in losses if loss.owner in unproven)
+        self._uncertain.update(change for change in connections if change.client in unproven)
         recoveries = comparison.recoveries(harms, broken, unharmed) if looks_ahead and not self._gaps else []
         impact = Impact(
             "",
@@ -236,9 +242,12 @@ class TriedChange:
         # The kubelet has its own note about the program of a new workload.
         existing = {subject[1:] for subject in before.pods}
         made = [one for one in made if one.kind != "new settings" or (one.namespace, one.workload) in existing]
+        written = self._timeline.written
         notes = [*command_notes(self._cluster, after, harms, output), *container_notes(after, [*made, *rehearsed])]
+        kinds = [one.kind for one in stored_only(self.fork.view.registry) if one.group_resource in written]
+        notes += [f"{kind} objects are not simulated, and are assumed to have no effect." for kind in kinds]
         if caveats := self.fork.view.caveats:
-            notes += caveats.of_left_out(self._timeline.namespaces(*self._timeline.written))
+            notes += caveats.of_left_out(self._timeline.namespaces(*written))
         return tuple(dict.fromkeys([*notes, *data_notes(before, after)]))
 
     def _certain(self, impact: Impact) -> Impact:

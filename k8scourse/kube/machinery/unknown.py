@@ -19,6 +19,7 @@ Cause = Literal[
     "no definition",
     "changed container",
     "init container",
+    "ingress controller",
     "storage driver",
     "hidden address",
 ]
@@ -53,10 +54,12 @@ class Unknown:
         cause: "kinds not exported", "namespaces not exported", "invalid objects", "stand-ins",
             "no definition" (of a custom resource), "changed container" (that failed in the export),
             "init container" (that the export does not show with its new settings),
+            "ingress controller" (that is not simulated, so that a policy may or may not admit it),
             "storage driver" (which does not run in the copy) or "hidden address" (in settings that the export lacks).
         resources: The resources on which the result depends, such as "poddisruptionbudgets.policy".
         namespace: The namespace in which they are needed, or "" for the whole cluster.
-        name: The container, the driver, the stand-in, the invalid object, or the workload that has those settings.
+        name: The container, the Service, the driver, the stand-in, the invalid object, or the workload with
+            those settings.
 
     Example:
         >>> Cluster(export="print-lab").kubectl("get secrets").unknown.cause
@@ -89,6 +92,9 @@ class Unknown:
             return f"The container {self.name} failed in the export, and the copy cannot run it with its new settings."
         if self.cause == "init container":
             return f"The copy cannot run the init container {self.name}, which is new or has new settings."
+        if self.cause == "ingress controller":
+            service = f"{self.namespace}/{self.name}"
+            return f"The Ingress controller for the Service {service} is not simulated, so its address is unknown."
         if self.cause == "invalid objects" and self.name:
             return f"The result depends on {self.name}, which was left out of the copy as invalid."
         if self.cause == "storage driver":
@@ -115,6 +121,8 @@ class Unknown:
             return "Only a real cluster can show whether the change repairs it."
         if self.cause == "init container":
             return "Only a real cluster can show whether it succeeds, and so whether its Pods start."
+        if self.cause == "ingress controller":
+            return "Check that the policies admit it: it must not be a client of a connection that would close."
         if self.cause == "storage driver":
             return "Only the real cluster can show whether it gets one."
         if self.cause == "no definition" and self.name:

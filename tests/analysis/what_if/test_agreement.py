@@ -146,7 +146,7 @@ def test_a_copy_that_lacks_kinds_may_not_know_but_never_understates(seed):
         assert (bool(answer), answer.stays_up) in ((False, False), (False, real.stays_up), (bool(real), real.stays_up))
 
 
-@pytest.mark.parametrize("seed", sample(range(136), [0, 2, 4, 6, 14, 15, 16]))
+@pytest.mark.parametrize("seed", sample(range(136), [0, 2, 4, 6, 14, 15, 16, 48]))
 def test_the_guides_export_agrees_unless_a_secret_or_an_init_container_decides(seed):
     script = random_change(seed)
     real = application().what_if(script)
@@ -155,8 +155,7 @@ def test_the_guides_export_agrees_unless_a_secret_or_an_init_container_decides(s
         assert answer.unknown.resources == ("secrets",) or answer.unknown.cause == "init container"
     elif (bool(answer), answer.stays_up) != (bool(real), real.stays_up):
         assert "`wait`" in "".join(harm.cause for harm in real.harms), f"{real}\n{answer}"
-        is_gap = any(gap.cause == "init container" for gap in answer.gaps) and not answer.stays_up
-        assert is_gap or any("`wait` of web" in note for note in answer.notes), f"{real}\n{answer}"
+        assert any("`wait` of web" in note for note in answer.notes), f"{real}\n{answer}"
 
 
 @pytest.mark.parametrize("name", sample([fault.id for fault in all_faults()], ["target-port"]))

@@ -122,3 +122,25 @@ def test_a_kind_whose_definition_was_not_exported_is_unknown_and_a_typo_is_not()
     assert load(items).what_if("kubectl delete certificates shop").unknown.cause == "no definition"
     assert copy().what_if(certificate).unknown.cause == "no definition"
     assert copy().what_if("kubectl delete deploymnt orders").unknown is None
+
+
+@pytest.mark.slow
+def test_a_kind_that_is_only_stored_is_an_assumption():
+    policy = {"apiVersion": "admissionregistration.k8s.io/v1", "kind": "ValidatingAdmissionPolicy"}
+    policy |= {"metadata": {"name": "none"}, "spec": {"validations": [{"expression": "false"}]}}
+    report = str(shop().what_if(policy))
+    assert "if the assumptions below hold" in report
+    assert "ValidatingAdmissionPolicy objects are not simulated" in report
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("is_copy", [False, True])
+def test_the_next_eviction_is_tried_although_no_budget_has_changed(is_copy):
+    cluster = Cluster()
+    cluster.kubectl("create deployment web --image=nginx")
+    cluster.kubectl("create deployment api --image=nginx --replicas=2")
+    cluster.shell("kubectl create pdb both --selector='app in (web, api)' --min-available=2; sleep 30", check=True)
+    cluster = load(exported(cluster, guide_kinds())) if is_copy else cluster
+    impact = cluster.what_if("kubectl scale deployment api --replicas=1")
+    assert "The next drain of a node would be blocked" in str(impact)
+    assert impact.stays_up

@@ -128,6 +128,38 @@ def test_a_policy_is_doubted_if_no_request_can_show_whom_the_real_controller_nee
     assert not impact.stays_up
 
 
+TRAEFIK = """kubectl create ns edge; kubectl label ns edge edge=yes; kubectl run proxy -n edge --image=traefik
+kubectl apply -f - <<< '{apiVersion: networking.k8s.io/v1, kind: IngressClass, metadata: {name: traefik},
+  spec: {controller: traefik.io/ingress-controller}}'"""
+THROUGH_TRAEFIK = "--class=traefik --rule='shop.test/*=web:80'"
+
+
+@pytest.mark.slow
+@pytest.mark.parametrize("is_copy", [False, True])
+@pytest.mark.parametrize(
+    ("script", "change"),
+    [
+        ("true", policy(namespace(edge="yes"))),
+        ("true", policy(CONTROLLER)),
+        (policy(namespace(edge="yes")), policy()),
+    ],
+    ids=["its namespace", "that of ingress-nginx", "tightened"],
+)
+def test_a_policy_is_unknown_if_it_matters_where_another_controller_runs(script, change, is_copy):
+    impact = site(THROUGH_TRAEFIK, f"{TRAEFIK}; {script}", is_copy).what_if(change)
+    assert (impact.unknown.cause, impact.unknown.name) == ("ingress controller", "web")
+    assert not (impact.cut_off or impact.doubts)
+
+
+@pytest.mark.slow
+def test_what_holds_wherever_another_controller_runs_is_certain():
+    cluster = site(THROUGH_TRAEFIK, f"{TRAEFIK}; kubectl set env deployment monitor WEB_URL-")
+    start = "kubectl apply -f - <<< '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: p}, spec:"
+    assert not cluster.what_if(start + " {podSelector: {matchLabels: {app: web}}}}'").stays_up
+    assert cluster.what_if(start + " {podSelector: {matchLabels: {app: web}}, ingress: [{}]}}'")
+    assert not cluster.what_if("kubectl delete ingress shop").stays_up
+
+
 @pytest.mark.slow
 def test_the_status_of_a_copy_has_a_site_that_is_offline():
     (problem,) = site(script=policy(), is_copy=True).status().problems

@@ -49,7 +49,7 @@ def test_an_address_may_be_in_an_object_that_was_not_exported(kind, kinds, is_kn
 def test_a_certain_outage_comes_first_and_is_definite():
     impact = load(exported(kinds="all")).what_if("kubectl rollout restart statefulset db -n shop")
     assert not impact.stays_up
-    assert str(impact).startswith("1 workload would go down for a while. The copy cannot tell what else would happen.")
+    assert str(impact).startswith("1 workload would go down for a while. The simulator cannot tell what else would")
     assert "which nodes exist" in str(impact)
 
 
