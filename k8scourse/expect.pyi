@@ -19,7 +19,7 @@ def accepted(cluster: Cluster, /, *, of: Output | Mapping[str, Any]) -> None:
     """The last action succeeded.
 
     Example:
-        expect.accepted(cluster, of=cluster.kubectl(...))
+        expect.accepted(cluster, of=...)
 
     `of` is the result of `cluster.kubectl` or `cluster.shell`, or an action as in a goal's `do`, which runs on a
     fork.
@@ -144,7 +144,7 @@ def etcd_error(cluster: Cluster, /, *, of: Mapping[str, Any], code: str = ..., m
     """An earlier request to etcd failed, with any `code` and `message` that you give.
 
     Example:
-        expect.etcd_error(cluster, of={...}, code="Unavailable")
+        expect.etcd_error(cluster, of=..., code="Unavailable")
 
     `of` is an action as in a goal's `do`, which runs on a fork.
     """
@@ -152,7 +152,7 @@ def etcd_members(cluster: Cluster, /, *, of: Mapping[str, Any], count: int = ...
     """An earlier `etcd.member_list` found this many members.
 
     Example:
-        expect.etcd_members(cluster, of={...}, count=4, learners=1)
+        expect.etcd_members(cluster, of=..., count=4, learners=1)
 
     `of` is an action as in a goal's `do`, which runs on a fork.
     """
@@ -160,7 +160,7 @@ def etcd_ok(cluster: Cluster, /, *, of: Mapping[str, Any]) -> None:
     """An earlier request to etcd succeeded.
 
     Example:
-        expect.etcd_ok(cluster, of={...})
+        expect.etcd_ok(cluster, of=...)
 
     `of` is an action as in a goal's `do`, which runs on a fork.
     """
@@ -168,7 +168,7 @@ def etcd_response(cluster: Cluster, /, *, of: Mapping[str, Any], revision: int =
     """An earlier request to etcd got this response.
 
     Example:
-        expect.etcd_response(cluster, of={...}, count=1, kvs=[{"key": "a", "value": "1"}])
+        expect.etcd_response(cluster, of=..., count=1, kvs=[{"key": "a", "value": "1"}])
 
     `of` is an action as in a goal's `do`, which runs on a fork.
     """
@@ -280,7 +280,7 @@ def no_warning(cluster: Cluster, /, *, of: Output | Mapping[str, Any]) -> None:
     """The API server sent no warning in response to the last action.
 
     Example:
-        expect.no_warning(cluster, of=cluster.kubectl(...))
+        expect.no_warning(cluster, of=...)
 
     `of` is the result of `cluster.kubectl` or `cluster.shell`, or an action as in a goal's `do`, which runs on a
     fork.
@@ -311,7 +311,7 @@ def output(cluster: Cluster, /, *, of: Output | Mapping[str, Any], stdout: str =
     output streams, and `stdout` is the whole standard output.
 
     Example:
-        expect.output(cluster, of=cluster.kubectl(...), exit=0, stdout_contains="web")
+        expect.output(cluster, of=..., exit=0, stdout_contains="web")
 
     `of` is the result of `cluster.kubectl` or `cluster.shell`, or an action as in a goal's `do`, which runs on a
     fork.
@@ -413,7 +413,7 @@ def rejected(cluster: Cluster, /, *, of: Output | Mapping[str, Any], reason: str
     """The last action failed with this error.
 
     Example:
-        expect.rejected(cluster, of=cluster.kubectl(...), code=422, message_contains="Duplicate value")
+        expect.rejected(cluster, of=..., code=422, message_contains="Duplicate value")
 
     `of` is the result of `cluster.kubectl` or `cluster.shell`, or an action as in a goal's `do`, which runs on a
     fork.
@@ -437,7 +437,7 @@ def response(cluster: Cluster, /, *, of: Output | Mapping[str, Any], reason: str
     """An earlier request got this response.
 
     Example:
-        expect.response(cluster, of=cluster.kubectl(...), code=403)
+        expect.response(cluster, of=..., code=403)
 
     `of` is the result of `cluster.kubectl` or `cluster.shell`, or an action as in a goal's `do`, which runs on a
     fork.
@@ -509,7 +509,7 @@ def warning(cluster: Cluster, /, *, of: Output | Mapping[str, Any], message_cont
     """The API server sent this warning in response to the last action.
 
     Example:
-        expect.warning(cluster, of=cluster.kubectl(...), message_contains="deprecated")
+        expect.warning(cluster, of=..., message_contains="deprecated")
 
     `of` is the result of `cluster.kubectl` or `cluster.shell`, or an action as in a goal's `do`, which runs on a
     fork.
@@ -524,7 +524,7 @@ def watched(cluster: Cluster, /, *, of: Mapping[str, Any], equals: Sequence[Any]
     """A `watch` received exactly these events.
 
     Example:
-        expect.watched(cluster, of={...}, equals=[{"type": "ADDED", "name": "a"}])
+        expect.watched(cluster, of=..., equals=[{"type": "ADDED", "name": "a"}])
 
     `of` is an action as in a goal's `do`, which runs on a fork.
     """

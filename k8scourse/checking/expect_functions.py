@@ -308,7 +308,7 @@ def example_call(word: str) -> str:
     if _takes_value(record):
         arguments.append(python_literal(example))
     if _needs_response(word):
-        arguments.append("of=cluster.kubectl(...)" if record.checks_response else "of={...}")
+        arguments.append("of=...")
     if isinstance(example, dict):
         arguments += [
             f"{python_name(name)}={python_literal(value)}" for name, value in example.items() if name != _RESPONSE
