@@ -33,7 +33,11 @@ def tests_only_settings(goal: Goal) -> bool:
     """Return whether a goal has the same result whatever the containers do."""
     if goal.do or not all(map(is_about_settings, stated_expectations(goal))):
         return False
-    return not goal.check or _uses_of_cluster(_parsed(goal.code)) <= {call.args[0] for call in _leading_calls(goal)}
+    if not goal.check:
+        return True
+    tree = _parsed(goal.code)
+    is_known = _uses_of_cluster(tree) <= {call.args[0] for call in _leading_calls(goal)}
+    return is_known and any(isinstance(node, ast.Name) and node.id == "cluster" for node in ast.walk(tree))
 
 
 @lru_cache(maxsize=256)
