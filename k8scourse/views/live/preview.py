@@ -185,13 +185,15 @@ def _connection_changes(preview: Preview) -> Iterator[str]:
     counts = Counter(name for _, _, name in ends)
     names = {end: end[2] if counts[end[2]] == 1 else report.name_of(end) for end in ends}
     names[OTHERS] = INTERNET[2]  # The picture has one box for both.
-    lead = "In the copy, that" if preview.impact.unknown else "That"
+    unknown = preview.impact.unknown
+    is_about_export = unknown is not None and unknown.cause != "ingress controller"
+    lead = "In the copy, that" if is_about_export else "That"
     for verb, is_open in (("block", False), ("allow", True)):
         pairs = [f"**{names[one.client]} → {names[one.server]}**" for one in changes if one.is_open == is_open]
         if pairs:
             yield f"{lead} would {verb} {enumeration(list(dict.fromkeys(pairs)))}."
-    if changes and preview.impact.unknown:
-        yield UNKNOWN_EFFECT
+    if changes and unknown:
+        yield UNKNOWN_EFFECT if is_about_export else str(unknown)
 
 
 def change_lists(preview: Preview) -> Html:
