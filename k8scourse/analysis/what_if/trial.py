@@ -77,8 +77,8 @@ def what_if(cluster: BaseCluster, change: Manifest, new_problems: StatusProbe) -
             return Impact(title, failure=trial.why_refused(output), unknown=output.unknown, gaps=gaps)
         is_at_rest = trial.run_until_at_rest()
         impact = replace(trial.impact(output), change=title, is_at_rest=is_at_rest)
-        if not replace(impact, unknown=None).stays_up:
-            return impact  # The status could not change this result, and would only repeat the outage.
+        if impact.unknown or not impact.stays_up:
+            return impact  # The status could not change this result. It would repeat an outage, or state a guess.
         reported = [*impact.broken_before, *(one.workload for one in (*impact.recoveries, *impact.harms))]
         known = set(map(str, reported))
         if impact.harms:  # Their causes name the nodes.

@@ -122,7 +122,7 @@ class Unknown:
         if self.cause == "init container":
             return "Only a real cluster can show whether it succeeds, and so whether its Pods start."
         if self.cause == "ingress controller":
-            return "Check that the policies admit it: it must not be a client of a connection that would close."
+            return "Check that the policies admit the Pods or the addresses from which that controller connects."
         if self.cause == "storage driver":
             return "Only the real cluster can show whether it gets one."
         if self.cause == "no definition" and self.name:

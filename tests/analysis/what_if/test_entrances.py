@@ -148,7 +148,7 @@ THROUGH_TRAEFIK = "--class=traefik --rule='shop.test/*=web:80'"
 def test_a_policy_is_unknown_if_it_matters_where_another_controller_runs(script, change, is_copy):
     impact = site(THROUGH_TRAEFIK, f"{TRAEFIK}; {script}", is_copy).what_if(change)
     assert (impact.unknown.cause, impact.unknown.name) == ("ingress controller", "web")
-    assert not (impact.cut_off or impact.doubts)
+    assert not (impact.cut_off or impact.doubts or impact.problems)
 
 
 @pytest.mark.slow
