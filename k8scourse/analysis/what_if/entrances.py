@@ -1,5 +1,6 @@
 """Finds the Services, Ingresses and routes that stop answering. Their clients may be outside the cluster."""
 
+from collections import defaultdict
 from collections.abc import Callable, Iterator
 from dataclasses import replace
 from enum import IntEnum
@@ -54,7 +55,7 @@ class Entrances:
         )
         self.tested: dict[Subject, bool] = {}
         """For each Service behind an Ingress, whether requests show if the policies admit its real controller."""
-        self.foreign: dict[Subject, bool] = {}
+        self.foreign: dict[Subject, bool] = defaultdict(bool)
         """For each Service whose Ingress controller is not simulated, whether a policy newly drops its stand-in."""
 
     def closed(self) -> Iterator[ConnectionChange]:
@@ -120,9 +121,9 @@ class Entrances:
             # The second request shows whether a rule still covers the pages below its path.
             for page in (url, f"{url.rstrip('/')}/page") if url else ():
                 new, cause = request(page, after)[0], self._compare(partial(request, page))
-                is_assumed = bool(cause) and _progress(new) is _Progress.DROPPED and not is_simulated
+                is_assumed = _progress(new) is _Progress.DROPPED and not is_simulated
                 if not is_simulated:
-                    self.foreign[service] = is_assumed or self.foreign.get(service, False)
+                    self.foreign[service] |= is_assumed & bool(cause)
                 yield "" if is_assumed else cause
                 first, last = request(page, before)[0].backend, new.backend
                 # An unknown program would seem to answer the requests that fall to it from a deleted rule.

@@ -148,7 +148,7 @@ class PolicyComparison:
         A Service is judged by its first port that is not for monitoring, because a good policy often closes the rest.
         *reported* has the Services, each with a port, that are already known to fail.
         """
-        tested, foreign = entrances.tested, entrances.foreign
+        foreign = entrances.foreign
         closed, doubtful = [], set(filter(foreign.get, foreign))
         for index in dict.fromkeys(index for index, _ in self._losers):
             peer = self._peers[index]
@@ -172,7 +172,10 @@ class PolicyComparison:
         yield from (change for change in dict.fromkeys(closed) if (change.server, change.port) not in reported)
         undecided = (doubtful & foreign.keys()) - {change.server for change in closed}
         self._after.gaps += [Unknown("ingress controller", (), *service[1:]) for service in sorted(undecided)]
-        doubtful -= {*foreign, *filter(tested.get, tested)}
+        yield from self._doubts(doubtful - foreign.keys(), dependencies, entrances.tested)
+
+    def _doubts(self, services: set[Subject], dependencies: Dependencies, tested: dict[Subject, bool]) -> Iterator[str]:
+        doubtful = services - set(filter(tested.get, tested))
         for pods in self._after.pods.values():
             if pods and doubtful:
                 doubtful -= {address.server for address in dependencies.of(self._after, pods[-1])} - tested.keys()

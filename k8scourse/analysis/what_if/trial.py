@@ -71,7 +71,10 @@ def what_if(cluster: BaseCluster, change: Manifest, new_problems: StatusProbe) -
         title = f"kubectl apply -f {shlex.quote(change.as_posix()) if isinstance(change, PurePath) else '-'}"
         script = "kubectl apply -f -"
     try:
-        output = _run(trial.fork, script, text)
+        try:
+            output = trial.fork.shell(script, text, check=True)
+        except CommandError as error:
+            output = error.output
         if not output.ok and trial.has_done_nothing():
             gaps = (output.unknown,) if output.unknown else ()
             return Impact(title, failure=trial.why_refused(output), unknown=output.unknown, gaps=gaps)
@@ -87,13 +90,6 @@ def what_if(cluster: BaseCluster, change: Manifest, new_problems: StatusProbe) -
         return replace(impact, problems=(*impact.problems, *problems))
     except StepLimitError as error:
         return Impact(title, is_at_rest=False, failure=f"The trial was stopped, because {error}")
-
-
-def _run(fork: BaseCluster, script: str, stdin: str | None) -> Output:
-    try:
-        return fork.shell(script, stdin, check=True)
-    except CommandError as error:
-        return error.output
 
 
 class TriedChange:
@@ -204,11 +200,6 @@ class TriedChange:
         losses += lost_objects(before, timeline.deleted)
         permissions = self._probe(permission_changes(before, after, timeline.namespaces(*RBAC_RESOURCES)))
         notes = () if output is None else self._notes(before, after, harms, output, assumed)
-        # If a new init container fails, the old Pods may stay, with their files and their connections.
-        names = {(one.namespace, one.workload) for one in self._assumed if one.kind == "new init"}
-        unproven = {subject for subject in after.pods if subject[1:] in names}
-        self._uncertain.update(loss for loss in losses if loss.owner in unproven)
-        self._uncertain.update(change for change in connections if change.client in unproven)
         recoveries = comparison.recoveries(harms, broken, unharmed) if looks_ahead and not self._gaps else []
         impact = Impact(
             "",
@@ -252,6 +243,11 @@ class TriedChange:
 
     def _certain(self, impact: Impact) -> Impact:
         """Return what no gap can change. A stand-in can keep a new Pod waiting, but it stops none that served."""
+        # If a new init container fails, the old Pods may stay, with their files and their connections.
+        names = {(one.namespace, one.workload) for one in self._assumed if one.kind == "new init"}
+        unproven = {(kind, *name) for kind in RESOURCES for name in names}
+        self._uncertain.update(loss for loss in impact.lost_data if loss.owner in unproven)
+        self._uncertain.update(change for change in impact.connections if change.client in unproven)
 
         def certain[Found](findings: Sequence[Found]) -> tuple[Found, ...]:
             return tuple(found for found in findings if found not in self._uncertain)

@@ -10,7 +10,7 @@ from k8scourse.analysis.manifests.dry_run import MAX_STEPS
 from k8scourse.analysis.reasons.words import enumeration
 from k8scourse.analysis.system_objects import is_system
 from k8scourse.analysis.what_if import report
-from k8scourse.analysis.what_if.impact import CLIENTS, INTERNET, OTHERS, Impact
+from k8scourse.analysis.what_if.impact import CLIENTS, INTERNET, OTHERS, ConnectionChange, Impact
 from k8scourse.cluster.origins import Reference
 from k8scourse.kube.kubelet.observations import OUTCOME_UNKNOWN
 from k8scourse.kube.machinery.objects import Object
@@ -174,13 +174,17 @@ def harm_sentences(preview: Preview) -> list[str]:
     return sentences
 
 
+def _drawn_changes(cluster: BaseCluster, impact: Impact) -> list[ConnectionChange]:
+    changes = [change for change in impact.connections if not change.cause]
+    if cluster.view.config.copy is None:
+        changes = [one for one in changes if not any(end[1].startswith("kube-") for end in (one.client, one.server))]
+    return sorted(changes, key=lambda change: change.port is None)
+
+
 def _connection_changes(preview: Preview) -> Iterator[str]:
     if preview.impact is None:
         return
-    changes = [change for change in preview.impact.connections if not change.cause]
-    if preview.cluster.view.config.copy is None:
-        changes = [one for one in changes if not any(end[1].startswith("kube-") for end in (one.client, one.server))]
-    changes.sort(key=lambda change: change.port is None)
+    changes = _drawn_changes(preview.cluster, preview.impact)
     ends = {end for change in changes for end in (change.client, change.server)}
     counts = Counter(name for _, _, name in ends)
     names = {end: end[2] if counts[end[2]] == 1 else report.name_of(end) for end in ends}
