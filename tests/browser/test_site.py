@@ -66,6 +66,14 @@ for name in exercise_ids():
         print(result)
 print(len(exercise_ids()), "solutions were checked")
 """
+SANDBOXED_SEARCH = """
+import sys
+from importlib import import_module
+from k8scourse.host.sandbox import run_sandboxed
+
+sys.modules.pop("re2", None)
+print("Found", run_sandboxed(lambda: import_module("re2").compile("[[:digit:]]+").search("a42").group()))
+"""
 
 
 def outputs(notebook: dict[str, Any]) -> dict[str, Any]:
@@ -518,9 +526,9 @@ def test_the_site_has_the_build_of_the_clone_that_made_it(site: Site, learner: P
     expect(learner.get_by_text(f"Build {build_id()}").last).to_be_visible()
 
 
-def test_a_notebook_compiles_go_regular_expressions(site: Site, learner: Page) -> None:
+def test_go_regular_expressions_compile_in_the_sandbox_of_a_check(site: Site, learner: Page) -> None:
     site.open_notebook(learner, "notebooks/glossary.ipynb")
-    run_cell(learner, "import re2\nprint('Found', re2.compile('[[:digit:]]+').search('a42').group())")
+    run_cell(learner, SANDBOXED_SEARCH)
     expect(learner.get_by_text("Found 42").last).to_be_visible()
 
 

@@ -13,6 +13,8 @@ from pyodide.code import run_js
 from pyodide.ffi import JsException
 
 _PREFIX = "error parsing regexp: "
+# The first pattern may be that of a goal's check, which can import modules but cannot read files.
+_SCRIPT = resources.files("re2").joinpath("re2js.js").read_text(encoding="utf-8")
 
 
 class error(Exception):
@@ -87,5 +89,4 @@ def compile(pattern: str, _options: Options | None = None) -> Pattern:
 @cache
 def _library() -> Any:
     """Evaluate re2js on first use."""
-    script = resources.files("re2").joinpath("re2js.js").read_text(encoding="utf-8")
-    return run_js("((exports, module) => {" + script + "\nreturn exports.RE2JS })({}, {})")
+    return run_js("((exports, module) => {" + _SCRIPT + "\nreturn exports.RE2JS })({}, {})")
