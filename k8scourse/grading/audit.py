@@ -161,7 +161,8 @@ class GradeAudit:
             return {NOT_STARTED: grade.points}
         check = _check_of_graded_log(grade, own_claims, hand_ins)
         if check is None:
-            return {NOT_COMPARED: grade.points - (grade.earned or 0), **late}
+            refused = refused_penalty(grade)
+            return {NOT_COMPARED: grade.points - (grade.earned or 0) - refused, DECISION: refused, **late}
         return _goals_and_rules(grade, check) | late
 
     def _compare_variants(self, grade: Grade, receipts: Sequence[Receipt]) -> None:

@@ -390,6 +390,11 @@ def audited(grade, *hand_ins, earned=None, assignment=LAB, decision=None, roster
         (MISSING, Claim(False), {audit.NOT_STARTED: 10}),
         (scored(4, 0), Claim(False), {audit.NOT_COMPARED: 6}),
         (scored(0, 0), None, {audit.NOT_COMPARED: 10}),
+        (
+            with_result(scored(4, 0, penalty=2), notes=[{"is_accepted": False}]),
+            None,
+            {audit.NOT_COMPARED: 6, audit.DECISION: 2},
+        ),
     ],
 )
 def test_lost_points_are_divided_among_their_reasons(grade, claim, reasons) -> None:
