@@ -79,6 +79,21 @@ def normalize_timestamp(value: Any, zone: tzinfo = UTC) -> str:
         return ""
 
 
+def is_surely_before(submitted: str, moment: str, zone: tzinfo) -> bool:
+    """Return whether work came before a *moment*. Both times are normalized, and *submitted* is empty if unknown.
+
+    A time without seconds, as Moodle gives it, stands for its whole minute, and a date alone for its whole day.
+    """
+    if not "" < submitted < moment:
+        return False
+    start = datetime.fromisoformat(submitted).astimezone(zone)
+    if start.second:
+        return True
+    is_date = not (start.hour or start.minute)
+    end = start + timedelta(days=1) if is_date else start.astimezone(UTC) + timedelta(minutes=1)
+    return format_timestamp(end) <= moment
+
+
 def _zone(text: str | None, otherwise: tzinfo) -> tzinfo:
     if not text:
         return otherwise

@@ -11,6 +11,7 @@ the learners whose reports had the results of hidden goals.
 from collections import defaultdict
 from collections.abc import Callable, Iterable, Mapping, Sequence
 from dataclasses import replace
+from datetime import tzinfo
 
 from sqlalchemy import Connection
 
@@ -21,6 +22,7 @@ from k8scourse.grading.sanitize import digest
 from k8scourse.grading.scores.check_view import has_hidden_results
 from k8scourse.grading.scores.final_grades import FinalGrades, GradeOverride
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
+from k8scourse.grading.timestamps import is_surely_before
 
 Attempts = Mapping[str, Sequence[Grade]]
 """One learner's attempts by exercise."""
@@ -81,6 +83,7 @@ def without_later_gains(
     attempts: Attempts,
     decisions: Mapping[str, GradeOverride],
     keys: Keys,
+    zone: tzinfo,
     compute: Callable[[Attempts, Mapping[str, GradeOverride]], FinalGrades],
 ) -> FinalGrades:
     """Make each grade pending that is higher because of an answer from after the answers came out.
@@ -90,6 +93,7 @@ def without_later_gains(
         attempts: The attempts from which they follow.
         decisions: What the instructor has entered for the learner.
         keys: When the answers came out for the learner.
+        zone: The course's time zone.
         compute: Returns the final grades for other attempts and decisions.
     """
     marks = []
@@ -99,8 +103,8 @@ def without_later_gains(
         is_decided = decision.earned is not None and decision.fingerprint == own[-1].fingerprint
         key = keys.get(mark.exercise)
         # An LMS may have replaced the earlier upload, which is no reason to doubt its score here.
-        earlier = [replace(grade, is_collected=True) for grade in own if key is None or _is_before(grade, key)]
-        if key and mark.state == "pending" and own[-1].status == "written" and not _is_before(own[-1], key):
+        earlier = [replace(grade, is_collected=True) for grade in own if key is None or _is_before(grade, key, zone)]
+        if key and mark.state == "pending" and own[-1].status == "written" and not _is_before(own[-1], key, zone):
             marks.append(replace(mark, attention="; ".join(filter(None, [_LATER_TEXT, mark.attention]))))
             continue
         if is_decided or not mark.earned or len(earlier) == len(own):
@@ -125,7 +129,7 @@ def _identity(grade: Grade) -> str:
     return digest([grade.upload or grade.fingerprint, grade.at, grade.is_collected])[:20]
 
 
-def _is_before(grade: Grade, key: rows.Row) -> bool:
+def _is_before(grade: Grade, key: rows.Row, zone: tzinfo) -> bool:
     """Return whether an attempt cannot have used the key. One without a time can, if it was not known then."""
     is_known = not {_identity(grade), grade.fingerprint, grade.upload}.isdisjoint(key["answers"].split())
-    return grade.status == "missing" or is_known or "" < grade.at < key["at"]
+    return grade.status == "missing" or is_known or is_surely_before(grade.at, key["at"], zone)

@@ -408,7 +408,7 @@ def _store_run(
                 before = compute_final_grades(learner, earlier, decided, rules, released, record.standing, now)
                 final = without_falls(final, before)
             compute = partial(compute_final_grades, learner, rules=rules, standing=record.standing)
-            final = answer_keys.without_later_gains(final, own, decided, keys[learner.id], compute)
+            final = answer_keys.without_later_gains(final, own, decided, keys[learner.id], rules.zone, compute)
             finals.append(review(learner, record, final, decided) if review else final)
         changes += _store_final_grades(connection, finals)
     return changes

@@ -2,10 +2,12 @@
 
 import sqlite3
 from contextlib import closing
+from datetime import UTC, datetime
 from pathlib import Path
 
 import pytest
 
+from k8scourse.grading.gradebook import history
 from tests.support.grading.classes import PLACE_ID, hide_a_goal
 from tests.support.grading.downloads import Course
 
@@ -42,6 +44,19 @@ def test_better_work_after_the_answers_waits_for_the_instructor(reported: Course
 def test_work_counts_if_it_came_before_the_answers_or_gains_nothing(reported: Course, time, points, total) -> None:
     upload(reported, time, ada=points)
     assert reported.grade()["ada"] == total
+
+
+@pytest.mark.parametrize(
+    ("time", "total"),
+    [("2031-01-02", ""), ("2031-01-02 15:30", ""), ("2031-01-02 15:29", "3"), ("2031-01-02 15:30:10", "3")],
+)
+def test_a_day_or_a_minute_that_contains_the_moment_is_not_before_it(course: Course, monkeypatch, time, total) -> None:
+    course.settings["time_zone"] = "Asia/Tokyo"
+    monkeypatch.setattr(history, "clock", lambda: datetime(2031, 1, 2, 6, 30, 20, tzinfo=UTC))
+    upload(course, "2030-12-31", ada=1)
+    course.grade(GIVE_OUT)
+    upload(course, time, ada=3)
+    assert course.grade()["ada"] == total
 
 
 def test_a_later_extension_or_enrollment_does_not_take_the_moment_back(reported: Course) -> None:

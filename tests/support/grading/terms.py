@@ -24,7 +24,7 @@ from tests.support.grading.in_process import HereWorkers
 HIDDEN_ID = "demo/hidden"
 TASKS = (PLACE_ID, HIDDEN_ID)
 LEARNERS = ("ada", "bob", "cyd")
-START = datetime(2030, 2, 27, 10, tzinfo=UTC)
+START = datetime(2030, 2, 27, 9, 59, tzinfo=UTC)  # No move is at midnight, which would stand for a whole day.
 DUE = "2030-03-01 12:00"
 LATE_RULES = ({"per_day": 10, "at_most": 50}, {"per_day": 10, "refused_after": "4d"}, {"per_day": 20, "grace": "1h"})
 TURNING_POINT = 9
