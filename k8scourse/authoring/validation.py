@@ -30,6 +30,7 @@ from k8scourse.checking.phases import PHASES, PollingPhase
 from k8scourse.checking.python_checks import FailedCommand, failed_commands
 from k8scourse.checking.result import TaskResult
 from k8scourse.checking.starting_state import BrokenTaskError, correct_options
+from k8scourse.content.loader import check_errors
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.session.actions import Action, format_log
 from k8scourse.tasks.answer_cells import as_answers
@@ -190,12 +191,19 @@ class _Validator:
             )
         if not self.is_own and self.task.policy.has_notebook:
             self._check_counts()
+        self._check_code()
         texts = [self.task.raw["task"], *(goal.get("goal", "") for goal in self.task.raw["goals"])]
         if any("TODO" in text for text in texts):
             self._add_error("the task or a goal still says TODO; write its text in the task's file")
         if self.is_own and _is_draft_without_outcome(self.task):
             self.report.notes.append(f"note: {_DRAFT_AGAIN}")
         return self._finish_report()
+
+    def _check_code(self) -> None:
+        """Loading accepts a version that some learners already have, but no further assignment may hand it out."""
+        if self.task.checks and not self.task.assigned:
+            for error in check_errors(self.task):
+                self._add_error(f"{CHECKS_FILE}:{error.line}: {error.text}")
 
     def _check_counts(self) -> None:
         if len(self.solution.alternatives) < 2 and not self.solution.no_alternatives_reason:

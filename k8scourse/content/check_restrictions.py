@@ -126,6 +126,8 @@ def _new_feature(node: ast.AST, own_names: set[str]) -> str:
             return "`**` in a comprehension"
         case ast.Import() | ast.ImportFrom() if getattr(node, "is_lazy", False):
             return "`lazy`"
+        case ast.MatchValue() | ast.MatchMapping() if any(isinstance(inner, ast.UAdd) for inner in ast.walk(node)):
+            return "a plus sign before a number in a pattern"
         case ast.Name(name) | ast.Attribute(attr=name) | ast.alias(name) if name in _NEW_NAMES - own_names:
             return f"`{name}`"
         case ast.Call(ast.Name(name) | ast.Attribute(attr=name), _, keywords) if name not in own_names:

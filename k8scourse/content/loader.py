@@ -272,6 +272,14 @@ def _with_checks(task: Task, document: Document) -> Task:
 
 def _require_sound_checks(task: Task) -> None:
     """Raise InvalidScenarioFileError for a check that must not be handed out."""
+    errors = check_errors(task)
+    # Learners who already have this version must still get their grades.
+    if errors and not is_assigned(nearest_course(task.folder), task.id, task.version):
+        _raise_if_invalid(errors)
+
+
+def check_errors(task: Task) -> list[ScenarioDiagnostic]:
+    """Return why the Python checks of a task must not be handed out."""
     goals = task.raw["goals"]
     errors = {}
     for number, goal in enumerate(goals, 1):
@@ -279,9 +287,7 @@ def _require_sound_checks(task: Task) -> None:
         variables = {name: task.raw["variables"][name] for name in goal.get("variant", ()) if is_handed_out}
         for line, text in check_problems(goal.get("code", ""), variables):
             errors[line, text] = ScenarioDiagnostic(str(task.folder / CHECKS_FILE), line, task.id, "", text)
-    # Learners who already have this version must still get their grades.
-    if errors and not is_assigned(nearest_course(task.folder), task.id, task.version):
-        _raise_if_invalid(list(errors.values()))
+    return list(errors.values())
 
 
 def _place_violations(path: FilePath, task_type: str) -> Iterator[Violation]:

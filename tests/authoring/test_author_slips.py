@@ -6,10 +6,13 @@ from typing import Any
 import pytest
 import yaml
 
-from k8scourse.authoring.validation import ValidationReport, validate_task
+from k8scourse.authoring.validation import ValidationReport, blocking_errors, validate_task
 from k8scourse.cli import task as task_command
 from k8scourse.cli.main import main
-from k8scourse.content.loader import load_solution
+from k8scourse.content.loader import load_solution, load_task
+from k8scourse.grading.classroom.assigned import with_record, write_record
+from k8scourse.grading.classroom.roster import Learner
+from k8scourse.scenario.diagnostics import InvalidScenarioFileError
 from tests.support.python_goals import TASK, python_task
 
 pytestmark = pytest.mark.slow
@@ -60,3 +63,16 @@ def test_a_task_is_validated_again_only_after_a_change(tmp_path: Path, monkeypat
         assert main(command) == 0 and capsys.readouterr().out == first
     python_task(tmp_path, f"def check(cluster):\n{SCALED}".replace("== 3", "== 4"))
     assert main(command) == 1
+
+
+def test_a_check_that_leaks_stays_in_its_running_assignment_but_gets_into_no_other(tmp_path: Path) -> None:
+    checks = f"def check(cluster, variant):\n    app = variant['app']\n    assert app['name']\n{SCALED}"
+    with pytest.raises(InvalidScenarioFileError):
+        python_task(tmp_path, checks, variables={"app": [{"name": "web", "fix": "Scale it."}]})
+    folder = tmp_path / "exercises" / TASK
+    (tmp_path / "course.yaml").write_text("title: Test")
+    write_record(load_task(folder), tmp_path, [Learner("ada")], "0" * 32)
+    task = load_task(folder, strict=True)
+    assert blocking_errors(with_record(task, tmp_path), load_solution(task)) == []
+    [error] = blocking_errors(task, load_solution(task))
+    assert error.startswith("checks.py:2: learners would get every field")

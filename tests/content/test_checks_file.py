@@ -98,6 +98,7 @@ def test_the_version_changes_with_the_code_that_runs(tmp_path: Path, old: str, n
         ("def check(cluster):\n    [*words for words in ['a']]", "2: .*(Python 3.15|not valid Python)"),
         ("def check(cluster):\n    {**labels for labels in [{}]}", "2: .*(Python 3.15|not valid Python)"),
         ("lazy import json\ndef check(cluster): json", "1: .*(Python 3.15|not valid Python)"),
+        ("def check(cluster):\n    match 1:\n        case +1: pass", "3: .*(Python 3.15|not valid Python)"),
         ("def check(cluster):\n    frozendict()", "2: .*Python 3.15"),
         ("import re\ndef check(cluster):\n    re.prefixmatch('a', 'a')", "3: .*Python 3.15"),
         ("import json\ndef check(cluster):\n    json.loads('[]', array_hook=tuple)", "3: .*Python 3.15"),
