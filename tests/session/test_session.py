@@ -45,7 +45,7 @@ def test_a_step_is_a_command_with_all_its_input_unless_it_only_types_a_file(sess
     apply(session, ["line", "false"], ["line", "A=1 \\"], ["line", "B=2"])
     apply(session, ["line", "vi a"], ["cancel"], ["line", "vi b"], ["edit", "3"])
     assert session.changes == [Step(9, 11, "A=1 \\")]
-    assert session.typing_commands == [Step(4, 8, "cat > c <<EOF", ("c",)), Step(13, 15, "vi b", ("b",))]
+    assert session.typing_commands == [Step(4, 8, "cat > c <<EOF", ("c",)), Step(13, 15, "vi b", ("b",), {"b": "1"})]
     assert session.files.texts() == {"a": "2", "b": "3", "c": "c\n", "d": "1"}
     assert session.successful_lines == ["cat > c <<EOF", "c", "EOF", "A=1 \\", "B=2", "vi a", "vi b"]
 

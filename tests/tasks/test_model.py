@@ -37,9 +37,9 @@ def test_only_the_lesson_has_the_first_fault_and_each_fault_has_its_own_hints():
     assert {instance_of(task, seed).goals[0].hints for seed in "abcdefgh"} == {("Look.", "Target.")}
 
 
-def test_a_task_names_only_what_it_has_in_backticks():
+def test_a_task_names_what_its_tests_have_and_not_what_its_prose_has():
     instance = instance_of(small_task(goal("db"), task="Scale `web-1` and api."))
-    assert list(filter(instance.names, ["db", "web-1", "web", "api"])) == ["db", "web-1"]
+    assert list(filter(instance.names, ["db", "web-1", "web", "api"])) == ["db"]
 
 
 def test_parts_form_a_group_up_to_a_condition_and_may_override_the_rules():

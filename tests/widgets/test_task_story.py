@@ -458,7 +458,7 @@ def test_check_plays_the_first_failed_test_and_ticks_the_passed_ones_while_they_
 def test_a_failure_is_played_only_if_the_present_does_not_show_it(
     tmp_path: Path, goal: dict[str, Any], command: str, is_played: bool
 ) -> None:
-    view = open_small(tmp_path, goal, wait="10s", task="Look at `web`.")
+    view = open_small(tmp_path, goal, wait="10s", rules={"allow": [{"kind": "Pod", "name": "web"}]})
     view.run(command)
     view.check()
     assert played(view, "verdict") == (["failed"] if is_played else [])

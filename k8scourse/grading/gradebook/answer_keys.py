@@ -4,8 +4,8 @@ Late work can still earn points after that moment. So the gradebook also records
 one would raise a grade, the grade is pending. Suppose that Ada has 0 of 10, reads her report, and hands in the right
 option a day late. She does not get 9 until her instructor sets those points.
 
-The assignment's own row in `ANSWER_KEYS` has no learner. Releases up to 0.10.0 wrote no such row, and only the rows of
-the learners whose reports had the results of hidden goals.
+The assignment's own row in `ANSWER_KEYS` has no learner. A gradebook may lack that row, and have only the rows of the
+learners whose reports had the results of hidden goals.
 """
 
 from collections import defaultdict

@@ -75,11 +75,11 @@ def test_an_output_that_does_not_match_is_quoted(tmp_path):
     assert "`lines: 2`" in reply(task, "kubectl scale deployment web --replicas=2").observed
 
 
-def test_a_python_goal_shows_its_message_and_its_last_command(tmp_path):
+def test_a_python_goal_shows_its_message_and_the_command_that_it_asserts(tmp_path):
     checks = """
         def check(cluster):
-            pods = cluster.kubectl("get pods -o name").stdout.split()
-            assert len(pods) == 3, f"There are {len(pods)} Pods."
+            pods = cluster.kubectl("get pods -o name").stdout
+            assert len(pods.split()) == 3, f"There are {len(pods.split())} Pods."
     """
     diagnosis = reply(python_task(tmp_path, checks), "kubectl scale deployment web --replicas=2")
     assert (diagnosis.observed, diagnosis.command) == ("There are 2 Pods.", "kubectl get pods -o name")
