@@ -59,7 +59,8 @@ class EditReceiver:
         """Save another version of a file beside it, and return its path. Raises OSError."""
         # `kubectl apply -f FOLDER` ignores this extension.
         names = (f"{path}.bak{number or ''}" for number in count())
-        backup = next(name for name in names if self._read(name) in (None, text))
+        kind = self._model.session.workspace.kind
+        backup = next(name for name in names if self._read(name) in (None, text) and kind(name) != "directory")
         self._model.write(backup, text)
         return backup
 

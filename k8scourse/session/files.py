@@ -6,6 +6,7 @@ from contextlib import contextmanager, suppress
 from typing import Literal, NamedTuple
 
 from k8scourse.host.workspace import Workspace
+from k8scourse.host.workspace.base import plain_text
 
 MAX_TEXT_SIZE = 200_000
 """The size in bytes of the largest file that is opened in the editor."""
@@ -77,7 +78,8 @@ class TrackedFiles:
         texts = {}
         for path, entry in self.recent.items():
             if isinstance(entry, bytes) and 0 < len(entry) <= MAX_TEXT_SIZE and entry != self._read(path):
-                texts[posixpath.relpath(path, root)] = entry.decode(errors="replace")
+                with suppress(UnicodeError):
+                    texts[posixpath.relpath(path, root)] = plain_text(entry)
         return texts
 
     def original(self, path: str) -> str | None:

@@ -142,6 +142,22 @@ def test_typing_after_an_overwriting_command_does_not_lose_the_earlier_text(tmp_
     assert opened(tmp_path).session.files.texts() == {"a.yaml": "later\n", "a.yaml.bak": "mine\n"}
 
 
+@pytest.mark.parametrize("content", [r"mine\r\n", r"\xef\xbb\xbfmine\n", r"\xff\xfem\0i\0n\0e\0\n\0"])
+def test_a_file_from_windows_comes_back_without_a_backup(tmp_path: Path, content: str) -> None:
+    model = opened(tmp_path)
+    model.run(f"printf '{content}' > a.yaml")
+    model.run("echo other > a.yaml")
+    assert model.undo() and model.session.files.texts() == {"a.yaml": "mine\n"} and not model.notices
+
+
+def test_a_backup_does_not_take_the_name_of_a_folder(tmp_path: Path) -> None:
+    model = opened(tmp_path)
+    model.run("echo mine > app; mkdir app.bak")
+    model.run("echo other > app")
+    model.write("app", "later\n")
+    assert model.undo() and model.session.files.texts() == {"app": "later\n", "app.bak1": "mine\n"}
+
+
 def test_a_command_that_changes_something_ends_redo(tmp_path: Path) -> None:
     model = opened(tmp_path)
     model.run("kubectl create configmap a")
