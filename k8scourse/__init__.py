@@ -1,7 +1,7 @@
 """A deterministic Kubernetes simulator and a Jupyter course built on it.
 
 The names in `__all__` are the public API. They are imported on first use, so `import k8scourse` is fast.
-`ManifestEditor` can be imported from here too. It is not in `__all__`, because it needs the `notebook` extra.
+`ManifestEditor` can be imported from here too. It is not in `__all__`, because it loads ipywidgets.
 """
 
 from typing import TYPE_CHECKING, Any

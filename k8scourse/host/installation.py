@@ -23,5 +23,6 @@ def install_hint(extra: str) -> str:
 
     It names the packages themselves, so that it works wherever k8scourse has come from.
     """
-    packages = " ".join(f'"{requirement}"' for requirement in requirements(extra=extra))
-    return f"run: pip install {packages}"
+    packages = [f'"{requirement}"' for requirement in requirements(extra=extra)]
+    # The environment of uvx has no pip, so that command would install into another one.
+    return f"run: pip install {' '.join(packages)} (with uvx, add --with {' --with '.join(packages)})"

@@ -1,6 +1,6 @@
 """Interactive notebook widgets, built with anywidget as thin wrappers around the views.
 
-Requires the `notebook` extra. Lower layers do not import this package.
+Lower layers do not import this package, because an autograder has no ipywidgets.
 """
 
 from typing import TYPE_CHECKING

@@ -84,7 +84,8 @@ def test_a_subcommand_gets_its_arguments_and_returns_the_exit_code(stub_course: 
         ),
         (
             ModuleNotFoundError("", name="distributed"),
-            'course needs distributed; run: pip install "distributed>=2025.1"',
+            'course needs distributed; run: pip install "distributed>=2025.1" '
+            '(with uvx, add --with "distributed>=2025.1")',
         ),
         (
             ModuleNotFoundError("", name="k8scourse.grading"),
