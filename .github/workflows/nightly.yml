@@ -32,6 +32,9 @@ jobs:
       - run: bash .ci/run ${{ matrix.target }} SEED=${{ github.run_number }}
         env:
           LEARNER_PYTHON: ${{ steps.newest.outputs.python-path }}
+      - name: Show the measurements # Otherwise, only the log of a failed step is shown.
+        if: ${{ !cancelled() && endsWith(matrix.target, 'measurements') }}
+        run: cat build/checks/nightly/{coverage,bench}.log
 
   audit:
     runs-on: ubuntu-24.04
