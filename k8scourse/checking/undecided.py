@@ -113,10 +113,19 @@ class OwnAssumptions:
             return True
         if part.name in self._given or (part.kind != "program" and _reference(part.name) in self._given_images):
             return False
+        if part.kind == "program" and part.name in self._programs_at_start:
+            return False
         if part.kind == "image" and repository(short_name(part.name)) in self._stated_images:
             return False
         # A name may be written apart from its tag, as in a kustomization.
         return part.kind == "base image" or not self._written.isdisjoint((part.name, repository(part.name)))
+
+    @cached_property
+    def _programs_at_start(self) -> frozenset[str]:
+        """The programs of the starting cluster. An addon's are not among the task's words."""
+        pods = self._checkpoint.footprint.before.view.informers.list("pods")
+        containers = [container for pod in pods for container in all_containers(pod)]
+        return frozenset(container["command"][0] for container in containers if container.get("command"))
 
     @cached_property
     def _given_images(self) -> frozenset[str]:
