@@ -216,3 +216,12 @@ def test_every_fault_applies_to_the_reference_and_names_a_core_lesson_that_the_l
         assert lessons[fault.lesson] in fault.chapters
         assert len({fault.answer, *fault.wrong}) == 3
         assert fault.alternatives and fault.masks
+
+
+@pytest.mark.slow
+def test_naming_a_stopped_component_does_not_make_it_the_learners_own_program():
+    incident = incident_with("scheduler-left-out", reference_shop(9))
+    repair = (
+        "kubectl get pods -n kube-system -l component=kube-scheduler; mv /root/manifests/* /etc/kubernetes/manifests/"
+    )
+    assert objections(incident, repair) == []
