@@ -39,7 +39,8 @@ class Reader:
 
     def run(self, commands: str, text: str = "") -> str:
         """Run *commands* with *text* as their input, require that each succeeds, and return all that they print."""
-        script = f"set -e\n{commands}\nenv -0 > '{self._saved}'"
+        # `set -e` alone overlooks the failure of `! a`, and of the first command in `a && b`.
+        script = f"set -e\n{commands}\n(exit $?)\nenv -0 > '{self._saved}'"
         with self._start(script) as process:
             output, _ = process.communicate(text)
         assert process.returncode == 0, f"$ {commands}\n{output[-3000:]}"
