@@ -94,6 +94,8 @@ class AssignedVariant:
     """Whether questions without the key `hidden` were hidden."""
     checks: Mapping[str, Any] = field(default_factory=dict)
     """The result of `python_checks` for that version, so that editing checks.py does not lose it."""
+    stated: Mapping[str, Sequence[str]] = field(default_factory=dict)
+    """The variables whose values each goal of a private exam stated, by the goal's ID."""
     earlier: tuple[AssignedVariant, ...] = ()
     """What the learner had received before each correction, oldest first. They may not have opened the new file."""
 

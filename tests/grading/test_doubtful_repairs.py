@@ -114,6 +114,19 @@ def test_a_grade_of_an_earlier_release_that_would_fall_is_pending_until_its_poin
     assert exam.grade() == {**grades, "ada": "14", "cyd": "15"}
 
 
+def test_a_sentence_that_no_longer_states_a_value_raises_no_grade_without_the_instructor(exam):
+    submit("ada")
+    assert exam.grade()["ada"] == "16"
+    source = Path("exercises", EXAM, "exercise.yaml")
+    source.write_text(source.read_text().replace("has $(replicas) replicas", "runs $(replicas) Pods"))
+    assert exam.grade()["ada"] == "16"
+    source.write_text(source.read_text().replace("$(replicas) Pods", "enough Pods"))
+    assert exam.grade()["ada"] == ""
+    assert any("stated values have changed" in line for line in lines_about("ada"))
+    exam.assignment["regrade"] = [EXAM]
+    assert exam.grade()["ada"] == "16"
+
+
 def test_an_exam_that_earned_more_before_start_over_is_pending(exam):
     submit("ada", redoes_one_goal=True)
     assert exam.grade()["ada"] == ""

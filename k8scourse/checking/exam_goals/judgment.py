@@ -26,7 +26,6 @@ Place = tuple[str, Subject]
 
 _SOURCES = {Aspect.VARIABLE: Aspect.VARIABLE_SOURCE, Aspect.FILE: Aspect.FILE_SOURCE}
 _TEXTS = (Aspect.FILE, Aspect.DATA, Aspect.COMMAND, Aspect.VARIABLE)
-_PLAIN_VALUES = (Aspect.VARIABLE, Aspect.FILE, Aspect.DATA, Aspect.RESOURCE, Aspect.SETTING, Aspect.IMAGE)
 _MUST_STAY = (
     *(Aspect.IMAGE, Aspect.VARIABLE, Aspect.PROBE, Aspect.RESOURCE),
     *(Aspect.PROTECTION, Aspect.SCHEDULING, Aspect.PRIORITY),
@@ -212,7 +211,11 @@ class Judge:
         return (services | pods) - {None, "None"}
 
     def _is_free_choice(self, difference: Difference) -> bool:
-        """Return whether the learner has replaced a faulty value by one of their own, which the tests accept."""
+        """Return whether the learner has replaced a faulty text by one of their own, which the tests accept.
+
+        The program has read that text and then passed the tests that the faulty one fails. Passing does not show that
+        another limit, setting or image is as good, because most of its effects lie outside any test.
+        """
         _, subject, expected, found = difference
         faulty = self.unknowable.get(difference.place, found)
         if found in (None, faulty):
@@ -220,7 +223,7 @@ class Judge:
         if subject.aspect is Aspect.COMMAND:
             lost = words(expected) - words(found)
             return lost.isdisjoint(words(faulty)) and len(words(found) - words(expected)) <= len(lost)
-        return subject.aspect in (*_PLAIN_VALUES, Aspect.PROBE_TIME, Aspect.CAPACITY)
+        return subject.aspect in _TEXTS
 
 
 def is_implied(difference: Difference) -> bool:

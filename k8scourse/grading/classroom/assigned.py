@@ -17,6 +17,7 @@ from k8scourse.scenario.diagnostics import InvalidScenarioFileError, ScenarioDia
 from k8scourse.tasks.digests import requirements_digest, start_digest
 from k8scourse.tasks.earlier_versions import earlier_versions, python_checks
 from k8scourse.tasks.exams.model import Exam
+from k8scourse.tasks.exams.private import PrivateExam
 from k8scourse.tasks.model import Task
 from k8scourse.tasks.variants import AssignedVariant, Variant, parse_options
 
@@ -48,6 +49,7 @@ def write_record(task: Task, folder: Path, learners: Sequence[Learner], secret: 
             options=task.drawn_options(variant),
             hides_questions=task.hides_questions,
             checks=python_checks(task),
+            stated=_stated(task),
         )
         earlier = [
             old for old in received(task, variant.seed) if (old.version, old.text) != (entry.version, entry.text)
@@ -57,11 +59,16 @@ def write_record(task: Task, folder: Path, learners: Sequence[Learner], secret: 
         path = _path(task, folder)
         path.parent.mkdir(parents=True, exist_ok=True)
         with atomic_write(path) as file:
-            file.write(json.dumps(assigned, indent=1, default=partial(asdict, dict_factory=_without_empty_checks)))
+            file.write(json.dumps(assigned, indent=1, default=partial(asdict, dict_factory=_without_unused)))
 
 
-def _without_empty_checks(fields: list[tuple[str, Any]]) -> dict[str, Any]:
-    return {name: value for name, value in fields if value or name != "checks"}
+def _without_unused(fields: list[tuple[str, Any]]) -> dict[str, Any]:
+    return {name: value for name, value in fields if value or name not in ("checks", "stated")}
+
+
+def _stated(task: Task) -> dict[str, list[str]]:
+    goals = task.settings["goals"] if isinstance(task, PrivateExam) else {}
+    return {name: goal["stated"] for name, goal in goals.items()}
 
 
 def _digests(task: Task, variant: Variant) -> tuple[str, str]:
@@ -171,6 +178,20 @@ def asks_the_same(task: Task, variant: Variant, version: str) -> bool:
         return True
     requirements = requirements_digest(task.definition(variant))
     return any((entry.version, entry.requirements) == (version, requirements) for entry in received(task, variant.seed))
+
+
+def is_another_exam(task: Task, variant: Variant, version: str) -> bool:
+    """Return whether a private exam had another starting state or other stated values in *version*.
+
+    Even full points then prove nothing, because a fault that the learner has overlooked may be gone.
+    """
+    if not isinstance(task, PrivateExam) or version == task.version:
+        return False
+    assigned = next((entry for entry in received(task, variant.seed) if entry.version == version), None)
+    if assigned is None:
+        return False
+    has_other_values = bool(assigned.stated) and assigned.stated != _stated(task)
+    return has_other_values or assigned.start != start_digest(task.definition(variant))
 
 
 def versions_that_count(task: Task, seed: str, declared: str) -> list[str]:

@@ -17,7 +17,13 @@ from k8scourse.checking.answers import MAX_ANSWER_LENGTH
 from k8scourse.checking.result import ResultCache
 from k8scourse.checking.rulings import Ruling, Rulings
 from k8scourse.grading.classroom.accounts import Account
-from k8scourse.grading.classroom.assigned import asks_the_same, received, regrading_doubt, versions_that_count
+from k8scourse.grading.classroom.assigned import (
+    asks_the_same,
+    is_another_exam,
+    received,
+    regrading_doubt,
+    versions_that_count,
+)
 from k8scourse.grading.classroom.roster import Learner, variant_for
 from k8scourse.grading.classroom.written import GradedItem, WrittenQuestion
 from k8scourse.grading.execution.cache import LruResultCache
@@ -522,12 +528,15 @@ class _Grading:
         # A plain file names no version, so it may answer the first one that was handed out.
         version = attempt.version or next(iter(received(task, variant.seed)), task).version
         grade = self._check(task, attempt)
-        if grade.earned in (None, grade.points):
+        is_changed = task.id not in self.grader.regrade and is_another_exam(task, variant, version)
+        if grade.earned is None or (grade.earned == grade.points and not is_changed):
             return grade
         status: Status = "other version"
         if grade.own_variant is False:
             status = "other variant"
             doubt = "the learner worked with other values than the assigned ones"
+        elif is_changed:
+            doubt = "the exam's starting state or stated values have changed; undo that, or list it under `regrade`"
         elif asks_the_same(task, variant, version) or version in self._earlier_versions(task, attempt):
             return grade
         elif task.id not in self.grader.regrade:

@@ -68,6 +68,12 @@
     no init container: "pods deploy/portal 'initContainers: null'"
     idle init container: "pods deploy/portal 'initContainers: [{name: prepare, command: [sh, -c, exit]}]'"
 - goal: portal
+  fault: {object: Deployment/portal, set: {"spec.template.spec.containers[0].image": "nginx:1.277"}}
+  passed:
+    the healthy tag: "nginx 'image: nginx:1.27'"
+  pending:
+    a tag that no test shows to be as good: "nginx 'image: nginx:1.28'"
+- goal: portal
   fault: {object: ConfigMap/pages, set: {"data['index.html']": Closed}}
   passed:
     own words: "kubectl patch configmap pages -p 'data: {index.html: Open now}'"

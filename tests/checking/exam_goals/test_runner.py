@@ -97,6 +97,17 @@ def test_a_rule_is_lifted_only_for_the_named_object(name, verdict):
     assert check(exam, "nginx 'livenessProbe: null'").goals[0].verdict == verdict
 
 
+@pytest.mark.parametrize(("limit", "verdict"), [("$(memory)", "passed"), ("200Mi", "pending")])
+def test_a_limit_that_no_test_shows_to_be_as_good_waits_for_a_ruling(limit, verdict):
+    fault = {"id": "a", "object": "Deployment/portal"}
+    fault["set"] = {"spec.template.spec.containers[0].resources.limits.memory": "900Gi"}
+    exam = with_goal(clinic(0), "portal", faults=[fault])
+    script = substitute_variables(
+        f"kubectl set resources deploy portal --limits=memory={limit}", exam.variant("1").values
+    )
+    assert check(exam, script).goals[0].verdict == verdict
+
+
 def test_a_repair_need_not_last_longer_than_the_healthy_application():
     objects = yaml.safe_load_all("""
 apiVersion: v1

@@ -10,8 +10,10 @@ import pytest
 from k8scourse.grading.classroom import assigned
 from k8scourse.grading.classroom.roster import Learner, variant_for
 from k8scourse.scenario.diagnostics import InvalidScenarioFileError
+from k8scourse.tasks.exams.private import with_faults
 from k8scourse.tasks.model import Task
 from k8scourse.tasks.variants import SELF_STUDY
+from tests.support.exams import example_exam
 from tests.support.grading.classes import PLACE_ID, place
 from tests.support.grading.downloads import SECRET
 
@@ -79,6 +81,24 @@ def test_an_edit_is_compared_with_what_the_learner_received(task, tmp_path, fiel
     variant = variant_for(changed, "ada", SECRET)
     assert assigned.asks_the_same(changed, variant, task.version) == is_same
     assert assigned.regrading_doubt(changed, variant, task.version) == doubt
+
+
+def test_an_exam_with_other_stated_values_is_another_one_even_if_it_starts_the_same(tmp_path: Path) -> None:
+    exam = with_faults(example_exam(), {}, stated=["page"])
+    [(seed, entry)] = assign(exam, tmp_path).assigned.items()
+    extended = assigned.with_record(with_faults(example_exam(), {}, stated=["page", "replicas"]), tmp_path)
+    variant = extended.variant(seed)
+    assert extended.definition(variant)["given"] == exam.definition(exam.variant(seed))["given"]
+    assert assigned.is_another_exam(extended, variant, entry.version)
+
+
+def test_an_exam_whose_record_lacks_the_stated_values_is_compared_by_its_start(tmp_path: Path) -> None:
+    exam = with_faults(example_exam(), {}, stated=["page"])
+    [(seed, entry)] = assign(exam, tmp_path).assigned.items()
+    record = {seed: replace(entry, stated={}, version="earlier")}
+    for task, is_another in ((exam, False), (with_faults(exam, {}), True)):
+        recorded = replace(task, assigned=record)
+        assert assigned.is_another_exam(recorded, recorded.variant(seed), "earlier") is is_another
 
 
 def test_nothing_is_assumed_about_a_version_that_was_not_handed_out(task: Task, tmp_path: Path) -> None:
