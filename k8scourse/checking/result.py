@@ -386,7 +386,7 @@ class GoalResult:
     points_if_accepted: int = 0
     """What it earns if its doubts are accepted, or those of the goal that it waits for."""
     commands: tuple[str, ...] = ()
-    """The learner's commands that made the change, if there is a case."""
+    """The commands of the learner's whole net change, in the last note of a case."""
     is_accepted: bool | None = None
     """The instructor's ruling on the case, if there is one."""
     reason: str = ""

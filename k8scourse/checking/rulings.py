@@ -43,10 +43,10 @@ def ruled_goal(goal: GoalResult, ruling: Ruling) -> GoalResult:
 
 
 def ruled_notes(notes: Sequence[AnswerProblem], ruling: Ruling) -> list[AnswerProblem]:
-    """Return the notes of an unforeseen change as remarks, or as a broken rule."""
+    """Return the notes of an unforeseen change as remarks, or as a broken rule. The last one has the reason."""
     kind, verb = ("remark", "accepted") if ruling.is_accepted else ("rule violation", "refused")
     ruled = []
     for note in notes:
         text = f"The instructor has {verb} this change: {note.doubt}."
-        ruled.append(replace(note, kind=kind, text=text, is_accepted=ruling.is_accepted, reason=ruling.reason))
-    return ruled
+        ruled.append(replace(note, kind=kind, text=text, is_accepted=ruling.is_accepted))
+    return [*ruled[:-1], replace(ruled[-1], reason=ruling.reason)]

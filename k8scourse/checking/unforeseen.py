@@ -26,10 +26,11 @@ def violation_notes(
     subjects = {violation.subject for violation in unforeseen}
     edits = runner.net_edits(subjects)
     case = runner.case_of("rules", edits)
-    doubted = []
-    for violation in unforeseen:
-        typed = _texts(commands, _steps_behind(violation, edits))
-        doubted.append(replace(violation_note(violation), case=case, doubt=violation.text, commands=typed))
+    doubted = [replace(violation_note(violation), case=case, doubt=violation.text) for violation in unforeseen]
+    # A ruling is about the whole net change, of which the violations may be the part that others were allowed.
+    changed = [edit for edit in edits if net_change([edit])]
+    steps = _steps(changed or edits) | {violation.step for violation in unforeseen if violation.step is not None}
+    doubted[-1] = replace(doubted[-1], commands=_texts(commands, steps))
     texts = [violation.text for violation in unforeseen]
     earlier = earlier_case("rules", texts, runner.work.checkpoint.footprint.edits, runner.variant, subjects)
     in_question_first = sorted(edits, key=lambda edit: object_id(edit.original or edit.written or {}) not in subjects)
@@ -45,14 +46,6 @@ def with_commands(evaluation: Evaluation, runner: GoalRunner, commands: Sequence
         typed = _texts(commands, _steps(runner.edits_for(goal))) if result.case else ()
         goals.append(replace(result, commands=typed))
     return replace(evaluation, goals=tuple(goals))
-
-
-def _steps_behind(violation: Violation, edits: Sequence[ObjectWrites]) -> set[int]:
-    """Return the steps that made a change. If it is only the effect of others, any of the answer's may have."""
-    if violation.step is not None:
-        return {violation.step}
-    own = [edit for edit in edits if object_id(edit.original or edit.written or {}) == violation.subject]
-    return {edit.step_of(violation.path) for edit in own} if own and violation.path else _steps(own or edits)
 
 
 def _steps(edits: Sequence[ObjectWrites]) -> set[int]:

@@ -118,6 +118,8 @@ class GradingJob:
     roster: Sequence[Learner] | None
     assignment: Assignment
     sheet: GradeSheet | None
+    appends_changes: bool = False
+    """Whether the run continues the list of changed grades. A review grades again after each decision."""
 
     @property
     def rules(self) -> GradingPolicy:
@@ -296,7 +298,7 @@ def _grade_entries(
             if embargo.are_answers_out:
                 gradebook.give_out_answers(job.assignment.name, outputs.exercises, outputs.raw_scores(), author)
             changes = unreported.of(outputs.titles)
-            write_changes(job.out, changes, outputs.scores_and_grades(), outputs.people)
+            write_changes(job.out, changes, outputs.scores_and_grades(), outputs.people, appends=job.appends_changes)
             delivery = Delivery(outputs, job.sheet, args.exchange)
             attention |= _run_attention(job, outputs, delivery, changes, pool)
             outputs.write_run_attention(attention)

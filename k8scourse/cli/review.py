@@ -8,6 +8,7 @@ import sys
 import threading
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from contextlib import contextmanager, suppress
+from dataclasses import replace
 from functools import partial
 from pathlib import Path
 from typing import TYPE_CHECKING
@@ -76,7 +77,7 @@ def _review(args: argparse.Namespace, name: str, job: grade.GradingJob, load: Jo
         messages = io.StringIO()
         changed = {"received": [*args.received, *received], "give_out_answers": give_out_answers}
         options = argparse.Namespace(**(vars(args) | changed))
-        grade.run(options, load(name, True), messages)
+        grade.run(options, replace(load(name, True), appends_changes=True), messages)
         return messages.getvalue()
 
     return AssignmentReview(name, _settings(args, job), lambda: _settings(args, load(name, False)), run_grading)

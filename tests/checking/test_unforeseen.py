@@ -130,7 +130,7 @@ def test_a_ruling_and_its_commands_are_in_the_result(task):
     refused = check_answer(task, task.variant("1"), answers, rulings={note.case: Ruling(False, "We need n2.")})
     [data] = refused.to_dict()["notes"]
     assert (refused.earned, data["is_accepted"], data["reason"]) == (1, False, "We need n2.")
-    assert data["commands"] == ["kubectl cordon n2"]
+    assert data["commands"] == [SCALE, "kubectl cordon n2"]
 
 
 LOGIN = """

@@ -51,10 +51,12 @@ def assign(course, text):
     course.hand_out()
 
 
-def submit(learner, command):
+def submit(learner, command, *more):
     work = Path("work", learner).resolve()
     opened(learner, work)
-    open_attempt(work, NAME).run(f"kubectl scale deployment web --replicas=2; {command}")
+    attempt = open_attempt(work, NAME)
+    for line in (f"kubectl scale deployment web --replicas=2; {command}", *more):
+        attempt.run(line)
     receipt = hand_in(work, "homework")
     folder = Path("submissions/homework", learner)
     folder.mkdir(parents=True)
@@ -62,12 +64,13 @@ def submit(learner, command):
     (folder / "timestamp.txt").write_text("2020-03-01 10:00")
 
 
-def decide(course, learner, choice):
+def decide(course, learner, choice, **fields):
     with reviewing(course) as client:
         url = client.site.answer_url(Place(learner, NAME), in_queue=True)
         page = client.request(url).text
         assert "unschedulable: true" in page
-        client.request(url, {"repair": choice, "case": re.search(r'name="case" value="([\w-]+)"', page)[1]})
+        client.request(url, {"repair": choice, "case": re.search(r'name="case" value="([\w-]+)"', page)[1], **fields})
+        return page, client.request(client.site.url()).text
 
 
 def test_one_decision_covers_equal_changes_and_a_refusal_costs_exactly_the_penalty(course):
@@ -85,6 +88,29 @@ def test_one_decision_covers_equal_changes_and_a_refusal_costs_exactly_the_penal
     assert course.grade("--give-out-answers") == {**grades, "ada": "3.5", "bob": "3.5"}
     assert "you have refused the change" in course.column("changed-grades.csv", "learner", "why")["ada"]
     assert "The instructor has refused this change" in Path("grades/homework/reports/ada.html").read_text()
+
+
+@pytest.mark.slow
+def test_cases_with_the_same_doubt_are_told_apart_and_each_decision_stays_in_the_list_of_changes(course):
+    further = "kubectl create configmap more"
+    assign(course, EXERCISE)
+    submit("ada", "kubectl cordon n2")
+    submit("bob", "kubectl cordon n2", "kubectl get pods", further)
+    course.grade("--give-out-answers")
+    attention = Path("grades/homework/attention.txt").read_text().splitlines()
+    assert [further in line for line in attention if NAME in line and "n2" in line] == [False, True]
+
+    decide(course, "ada", "accept")
+    page, overview = decide(course, "bob", "refuse", reason="Too much.", comment="Ask me why.")
+    assert f"$ {further}" in page.partition("Accept the change")[0]
+    assert further in " ".join(Path("repairs.yaml").read_text().split())
+    assert course.column("changed-grades.csv", "learner", "after") == {"ada": "7 of 7", "bob": "3.5 of 7"}
+    assert ">3.5<" in overview  # A comment gives no points by hand.
+
+    report = Path("grades/homework/reports/bob.html").read_text()
+    lost_points = report.partition("All exercises")[0]
+    assert [lost_points.count(text) for text in ("kubectl cordon n2", further, "kubectl get")] == [1, 1, 0]
+    assert [report.count(text) for text in ("You ran", "Too much.", "Ask me why.")] == [1, 1, 1]
 
 
 def is_withheld(learner):

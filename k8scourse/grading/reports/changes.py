@@ -7,6 +7,7 @@ from dataclasses import replace
 from pathlib import Path
 from typing import Any
 
+from k8scourse.grading.classroom.csv_tables import UnreadableTableError, read_table
 from k8scourse.grading.classroom.roster import People
 from k8scourse.grading.gradebook.book import Gradebook
 from k8scourse.grading.gradebook.history import GradebookChange
@@ -54,6 +55,8 @@ def write_changes(
     changes: Sequence[GradebookChange],
     marked: Iterable[tuple[LearnerGrades, FinalGrades]],
     people: People,
+    *,
+    appends: bool = False,
 ) -> None:
     """List the grades that had another value before this run. If there are none, the previous list stays.
 
@@ -62,6 +65,7 @@ def write_changes(
         changes: What this run has changed in the gradebook.
         marked: Each learner's raw scores and final grades.
         people: The learners by ID.
+        appends: Whether to continue the previous list.
 
     Raises:
         OSError: If a file cannot be read or written.
@@ -70,7 +74,7 @@ def write_changes(
     if not changed:
         return
     previous = _previous_attempts(folder / JSONL_FILE, changed)
-    rows = []
+    rows = _previous_rows(folder / CHANGED_GRADES) if appends else []
     for record, final in marked:
         attempts = {grade.exercise: record.attempts(grade) for grade in record.grades}
         for mark in final.marks:
@@ -82,6 +86,13 @@ def write_changes(
                 name = people[record.learner].name
                 rows.append([record.learner, name, mark.exercise, change.before, change.after, why])
     write_csv(folder / CHANGED_GRADES, ["learner", "name", "exercise", "before", "after", "why"], rows)
+
+
+def _previous_rows(path: Path) -> list[Sequence[str]]:
+    try:
+        return [row.cells for row in read_table(path).rows]
+    except FileNotFoundError, UnreadableTableError:
+        return []
 
 
 def _previous_attempts(path: Path, places: Collection[Place]) -> dict[Place, list[Grade]]:

@@ -20,7 +20,8 @@ VERDICT_LABELS = {
 
 def problem_block(problem: Mapping[str, Any]) -> Html:
     """Render a note about an answer, or the reason that it was not checked."""
-    where = _format_location(problem)
+    # `_ruling` quotes all the commands that a ruling is about.
+    where = _format_location({**problem, "quoted": ""} if "is_accepted" in problem else problem)
     return element(
         "div",
         element("p", element("strong", f"{problem['kind'].capitalize()}{', ' if where else ''}", prose(where))),
@@ -35,6 +36,8 @@ def _ruling(doubted: Mapping[str, Any]) -> list[Html]:
     parts = []
     if "is_accepted" in doubted and doubted.get("commands"):
         parts += [element("p", "You ran:"), element("pre", "\n".join(doubted["commands"]), class_="code")]
+        if doubted["commands"][1:]:
+            parts.append(element("p", "The decision is about these commands together."))
     if doubted.get("reason"):
         reason = element("pre", prose(doubted["reason"]), class_="written")
         parts.append(element("div", element("b", "Your instructor's reason:"), reason))

@@ -1,6 +1,7 @@
 """A learner's report as a standalone HTML page, with learner input escaped and no scripts or external resources."""
 
 from collections.abc import Iterator, Mapping, Sequence
+from dataclasses import replace
 from functools import cache
 from importlib import resources
 from typing import Any
@@ -37,12 +38,15 @@ def report(view: LearnerView, person: Learner, exercises: Mapping[str, GradedIte
         note = f"; the latest answers, shown below, score {record.earned} of {record.points} points"
     answered = [grade for grade in record.grades if grade.status != "missing"]
     by_hand = _graded_by_hand(answered, marks, decisions)
+    # The first section has the comment and the refusals of each loss, so the later ones leave them out.
+    losses = final_losses(record, marks, decisions)
+    commented = {loss.mark.exercise for loss in losses}
     results = [
         _limits(view, exercises) if view.is_limited else None,
         lost_points(record, exercises, marks, decisions),
-        _overview(record.grades, marks, exercises, by_hand) if record.grades else None,
+        _overview(record.grades, marks, exercises, by_hand, commented) if record.grades else None,
         _rejected_files_section(record.rejected_files),
-        [_section(grade, exercises, record.answers, by_hand) for grade in answered],
+        [_section(_without_repeats(grade, losses), exercises, record.answers, by_hand) for grade in answered],
     ]
     return document(
         f"{named}: {total}",
@@ -52,6 +56,19 @@ def report(view: LearnerView, person: Learner, exercises: Mapping[str, GradedIte
         element("p", element("strong", total), note),
         results if answered or marks.state != "excused" else None,
     )
+
+
+def _without_repeats(grade: Grade, losses: Sequence[Loss]) -> Grade:
+    """Return a grade without the commands and the reasons of its refusals, if one of the *losses* has them."""
+    is_explained = any(loss.attempt and not loss.is_earlier for loss in losses if loss.latest is grade)
+    if grade.result is None or not is_explained:
+        return grade
+    result = dict(grade.result)
+    for key in ("goals", "notes"):
+        result[key] = [
+            {**item, "commands": [], "reason": ""} if item.get("is_accepted") is False else item for item in result[key]
+        ]
+    return replace(grade, result=result)
 
 
 def _limits(view: LearnerView, exercises: Mapping[str, GradedItem]) -> list[Html]:
@@ -148,18 +165,23 @@ def _waiting_row(waiting: _Goals, awaited: _Goals) -> Html:
 
 
 def _overview(
-    grades: Sequence[Grade], marks: FinalGrades, exercises: Mapping[str, GradedItem], by_hand: set[str]
+    grades: Sequence[Grade],
+    marks: FinalGrades,
+    exercises: Mapping[str, GradedItem],
+    by_hand: set[str],
+    commented: set[str],
 ) -> Html:
     finals = {mark.exercise: mark for mark in marks.marks}
     rows = []
     for grade in grades:
         mark = finals[grade.exercise]
         notes = "; ".join(filter(None, [*mark.notes, _reason(grade) if mark.earned in (None, grade.earned) else ""]))
+        has_comment = mark.comment and grade.exercise not in commented
         cells = (
             element("th", _link(grade, exercises), scope="row"),
             element("td", _status(grade, by_hand), class_="short"),
             element("td", score_text(mark), class_="number"),
-            element("td", prose(notes), _comment(mark.comment) if mark.comment else None),
+            element("td", prose(notes), _comment(mark.comment) if has_comment else None),
         )
         rows.append(element("tr", cells))
     return table("All exercises", ("Exercise", "Latest answer", "Grade", "Notes"), rows)

@@ -1,6 +1,6 @@
 """The ATTENTION lines: pending grades, and conditions that can make a grade wrong even though every goal ran."""
 
-from collections import defaultdict
+from collections import Counter, defaultdict
 from collections.abc import Iterable, Iterator, Sequence
 from dataclasses import replace
 
@@ -11,7 +11,7 @@ from k8scourse.grading.scores.grades import (
     Grade,
     LearnerGrades,
 )
-from k8scourse.grading.scores.rulings import awaited_goals, undecided_goals
+from k8scourse.grading.scores.rulings import GoalData, awaited_goals, describe_case, undecided_goals
 from k8scourse.grading.submissions.discovery import Submission
 from k8scourse.grading.submissions.doubts import SHARED_ID
 
@@ -76,15 +76,18 @@ def grading_warnings(marked: Iterable[tuple[LearnerGrades, FinalGrades]]) -> Att
 def _doubtful_repairs(marked: Iterable[tuple[LearnerGrades, FinalGrades]]) -> Iterator[str]:
     """Yield one line for each decision, however many answers it covers."""
     learners: defaultdict[tuple[str, str], list[str]] = defaultdict(list)
-    doubts: dict[tuple[str, str], list[str]] = {}
+    goals: dict[tuple[str, str], GoalData] = {}
     for record, marks in marked:
         for grade, _ in _pending(record, marks):
             for goal in awaited_goals(record, grade):
                 learners[grade.exercise, goal["case"]].append(record.learner)
-                doubts.setdefault((grade.exercise, goal["case"]), goal["doubts"])
+                goals.setdefault((grade.exercise, goal["case"]), goal)
+    doubts = {place: ". ".join(goal["doubts"]) for place, goal in goals.items()}
+    counts = Counter(doubts.values())
     for (task, case), (first, *others) in learners.items():
         also = f". The same for {', '.join(others)}" if others else ""
-        yield f"{first}, {task}: {'. '.join(doubts[task, case])}{also}"
+        text = doubts[task, case] if counts[doubts[task, case]] == 1 else describe_case(goals[task, case])
+        yield f"{first}, {task}: {text}{also}"
 
 
 def _pending(record: LearnerGrades, marks: FinalGrades) -> list[tuple[Grade, FinalGrade]]:

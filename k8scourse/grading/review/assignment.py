@@ -44,7 +44,7 @@ from k8scourse.grading.reports.similarity import IdenticalLogs
 from k8scourse.grading.sanitize import digest, printable
 from k8scourse.grading.scores.final_grades import FinalGrade, FinalGrades, GradeOverride
 from k8scourse.grading.scores.grades import Grade, LearnerGrades
-from k8scourse.grading.scores.rulings import GoalData, awaited_goals, doubted_goals
+from k8scourse.grading.scores.rulings import GoalData, awaited_goals, describe_case, doubted_goals
 from k8scourse.grading.submissions.receipts import load_hand_ins
 from k8scourse.kube.machinery.text import pluralize
 from k8scourse.tasks.receipt import Check
@@ -313,6 +313,10 @@ class AssignmentReview:
         override = self._overrides.get(place, GradeOverride())
         return override.earned is not None or bool(override.comment)
 
+    def has_points(self, place: Place) -> bool:
+        """Return whether points were entered, for this answer or for an earlier one."""
+        return self._overrides.get(place, GradeOverride()).earned is not None
+
     def places(self, *, pending: bool = False) -> list[Place]:
         """Return all or only the pending answers, task by task, so that one rubric is applied to the whole class."""
         marks = {Place(name, mark.exercise): mark for name, final in self.finals.items() for mark in final.marks}
@@ -447,7 +451,7 @@ class AssignmentReview:
         goal = next((one for one in (*answer.undecided, *doubted_goals(answer.grade)) if one["case"] == case), None)
         if goal is None:
             raise UnknownAnswerError("the answer has changed; read it again")
-        ruling = Ruling(is_accepted, printable(reason), printable(". ".join(goal["doubts"])))
+        ruling = Ruling(is_accepted, printable(reason), printable(describe_case(goal)))
         with closing(self._open_gradebook()) as gradebook:
             gradebook.decide_repair(place.task, case, ruling, author)
         self.write_grade_files()

@@ -70,9 +70,12 @@ def _goal_card(
     )
 
 
-def _commands(goal: GoalData) -> Html | None:
-    commands = goal.get("commands")
-    return listing("\n".join(f"$ {command}" for command in commands)) if commands else None
+def _commands(goal: GoalData) -> list[Html]:
+    commands = [f"$ {command}" for command in goal.get("commands", ())]
+    if not commands:
+        return []
+    scope = [element("p", "Your decision covers these commands together:")] if commands[1:] else []
+    return [*scope, listing("\n".join(commands))]
 
 
 def diff_listing(diff: str) -> Html:

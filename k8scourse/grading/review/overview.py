@@ -103,7 +103,7 @@ def _row(site: Site, review: AssignmentReview, person: Learner) -> Html:
 
 
 def _cell(site: Site, review: AssignmentReview, place: Place, mark: FinalGrade, latest: Grade | None) -> Html:
-    is_manual = review.has_override(place)
+    is_manual = review.has_points(place)
     is_missing = latest is not None and latest.status == "missing"
     if mark.state == "not due" and latest and latest.earned is not None and not is_missing:
         style, text, description = "partial", f"{latest.earned} so far", f"{latest.earned} of {mark.points} so far"

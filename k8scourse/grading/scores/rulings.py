@@ -36,10 +36,19 @@ def _unforeseen(result: Mapping[str, Any]) -> list[GoalData]:
     notes = [note for note in result["notes"] if note.get("case")]
     if not (notes and result["penalty_share"] and any(map(_most_points_of_goal, result["goals"]))):
         return []
-    shared = {key: notes[0][key] for key in ("case", "changes", "is_accepted", "reason") if key in notes[0]}
+    shared = {key: notes[0][key] for key in ("case", "changes", "is_accepted") if key in notes[0]}
+    if "reason" in notes[-1]:
+        shared["reason"] = notes[-1]["reason"]
     doubts = [note["doubt"][0].upper() + note["doubt"][1:] for note in notes]
     commands = dict.fromkeys(command for note in notes for command in note.get("commands", ()))
     return [{"id": UNFORESEEN, "doubts": doubts, "commands": list(commands), **shared}]
+
+
+def describe_case(goal: GoalData) -> str:
+    """Return a goal's doubts with the first line of each command, since unequal cases can have the same doubts."""
+    doubts = ". ".join(goal["doubts"])
+    commands = [command.strip().partition("\n")[0] for command in goal.get("commands", ())]
+    return f"{doubts} (all commands: {'; '.join(commands)})" if commands else doubts
 
 
 def refused_penalty(grade: Grade) -> float:

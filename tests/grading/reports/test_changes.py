@@ -65,7 +65,7 @@ def test_a_rerun_lists_the_changes_of_a_killed_run_and_removes_its_leftovers(cou
     answers["ada/a.ipynb"] = course.notebook("ada")
     course.submit(answers)
     with monkeypatch.context() as patch, pytest.raises(SystemExit):
-        patch.setattr(grade, last_step, lambda *_: sys.exit())
+        patch.setattr(grade, last_step, lambda *_, **__: sys.exit())
         course.grade()
     leftovers = [Path("grades/homework", name) for name in (".unpacked-a1b2c3d4", "reports/.k8scourse-0f.part")]
     user_file(leftovers[0] / "ada/a.ipynb")

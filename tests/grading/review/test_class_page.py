@@ -362,5 +362,6 @@ def test_a_refused_change_has_a_row_and_its_report_has_the_command_the_reason_an
     assert "kubectl delete node n1" in slide
     ada, bob = (plain(Path(f"grades/homework/reports/{name}.html").read_text()) for name in ("ada", "bob"))
     lost_points = bob.partition("All exercises")[0]
-    assert "You ran: kubectl delete node n1 Your instructor's reason: Others need that node." in lost_points
+    assert re.search("You ran: kubectl apply .* kubectl delete node n1 The decision is about these", lost_points)
+    assert "Your instructor's reason: Others need that node." in lost_points
     assert "Ask me why." in ada and "Ask me why." not in bob
