@@ -128,6 +128,7 @@ class Counting:
 
     def __init__(self, root: Path) -> None:
         self.grader = grader(root)
+        self.with_rulings = self.grader.with_rulings
         self.seen: list[str] = []
 
     def key(self, entry: GradingEntry) -> str:
