@@ -100,10 +100,10 @@ def _reply_of_check(task: Task, answers: Mapping[str, str]) -> str:
 
 
 def _graded(task: Task, answers: Mapping[str, str], worker: Worker) -> LearnerGrades:
-    """Hand in a notebook with the answer, and grade it."""
+    """Hand in a notebook with the answer, and grade it as after the answers have come out."""
     cells = [{"cell_type": "code", "source": answer_source(task, part, text)} for part, text in answers.items()]
     with TemporaryDirectory() as folder:
         notebook = Path(folder, "answer.ipynb")
         notebook.write_text(serialize_notebook(plain_notebook({"cells": cells})), "utf-8")
         entry = GradingEntry(_LEARNER, Submission(_LEARNER.id, (notebook,), Path(folder)))
-        return Grader([task], [task.id]).grade(entry, worker)
+        return Grader([task], [task.id], informed=frozenset({_LEARNER.id})).grade(entry, worker)
