@@ -43,6 +43,7 @@ from k8scourse.checking.rules.footprint import Violation
 from k8scourse.checking.rules.weighing import weighed
 from k8scourse.checking.rules.writes import OPENING
 from k8scourse.checking.rulings import Rulings
+from k8scourse.checking.stated_expectations import texts_in_check
 from k8scourse.checking.task_session import Checkpoint, TaskSession
 from k8scourse.checking.unforeseen import violation_notes, with_commands
 from k8scourse.checking.work import Effort, Work, works_of
@@ -345,6 +346,8 @@ def _unrequested_pods(checkpoint: Checkpoint) -> list[Object]:
     for path, name in all_fields(steps):
         if path[-1] == "pod" or (path[-1] == "name" and get_path(steps, (*path[:-1], "kind")) == "Pod"):
             requested.add(str(name))
+    # A Python check does not say which of its texts is the name of a Pod, so any may be.
+    requested.update(*map(texts_in_check, footprint.instance.goals))
     pods = [edit.remaining for edit in footprint.edits if edit.is_created and edit.writes[0].step != OPENING]
     return [pod for pod in pods if pod and pod["kind"] == "Pod" and pod["metadata"]["name"] not in requested]
 

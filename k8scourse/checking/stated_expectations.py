@@ -9,6 +9,7 @@ from collections.abc import Iterator, Mapping
 from functools import lru_cache
 from typing import Any
 
+from k8scourse.kube.machinery.fieldpath import all_fields
 from k8scourse.scenario.keywords import KEYWORDS, applies, keyword_of
 from k8scourse.scenario.model import LocatedValue
 from k8scourse.tasks.model import Goal
@@ -27,6 +28,15 @@ def is_about_settings(expectation: LocatedValue) -> bool:
 def stated_expectations(goal: Goal) -> list[LocatedValue]:
     """Return a goal's `expect`, and the calls of `expect` that its check makes before it changes anything."""
     return [*goal.expect, *_leading_calls(goal).values()]
+
+
+def texts_in_check(goal: Goal) -> set[str]:
+    """Return the strings that a goal's check has as constants, or gets from the variant."""
+    if not goal.check:
+        return set()
+    values = [node.value for node in ast.walk(_parsed(goal.code)) if isinstance(node, ast.Constant)]
+    values += [value for _, value in all_fields(dict(goal.variant))]
+    return {value for value in values if isinstance(value, str)}
 
 
 def tests_only_settings(goal: Goal) -> bool:
